@@ -1,6 +1,5 @@
 package io.lockstep.service;
 
-import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.client.EventHandler;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.sbe.EventStream;
@@ -23,9 +22,30 @@ public final class MadeEvents
     private final ExchangeEvents encoder = new EventEncoder(command, publisher, status);
     private final UnsafeBuffer memory = new UnsafeBuffer(
         ByteBuffer.allocateDirect(EventStream.MAX_EVENT_LENGTH + EventStream.FRAME_HEADER_LENGTH));
+    private final OneEvent channel = new OneEvent();
     private final EventHandler handler;
     private int length;
-    private long position;
+
+    /** The publisher finishes an event before it begins the next one. */
+    private final class OneEvent implements EventChannel
+    {
+        private long position;
+
+        @Override
+        public long claim(final long endPosition, final int eventLength)
+        {
+            handOver(publisher.eventSeq());
+            length = eventLength;
+            position = endPosition;
+            return memory.addressOffset() + EventStream.FRAME_HEADER_LENGTH;
+        }
+
+        @Override
+        public void commit()
+        {
+            // It is handed over when the next one begins, or the command ends.
+        }
+    }
 
     /**
      * @param handler told of each event, in order.
@@ -33,25 +53,16 @@ public final class MadeEvents
     public MadeEvents(final EventHandler handler)
     {
         this.handler = handler;
-        publisher.start(this::claim, RecordedTail.emptyAt(0));
+        publisher.start(channel, RecordedTail.emptyAt(0));
         publisher.onNewLeadershipTerm(0);
-    }
-
-    /** The publisher finishes an event before it begins the next one. */
-    private long claim(final int eventLength, final BufferClaim claim)
-    {
-        handOver(publisher.eventSeq());
-        length = eventLength;
-        position = EventStream.positionAfter(position, eventLength);
-        claim.wrap(memory, 0, eventLength + EventStream.FRAME_HEADER_LENGTH);
-        return position;
     }
 
     private void handOver(final long eventSeq)
     {
         if (0 != length)
         {
-            handler.onEvent(memory, EventStream.FRAME_HEADER_LENGTH, length, eventSeq, position, publisher.chainHash());
+            handler.onEvent(
+                memory, EventStream.FRAME_HEADER_LENGTH, length, eventSeq, channel.position, publisher.chainHash());
             length = 0;
         }
     }

@@ -70,7 +70,7 @@ final class Attribution
     {
         events.open(CommandAttributedEncoder.TEMPLATE_ID, CommandAttributedEncoder.BLOCK_LENGTH);
         final MutableDirectBuffer target = events.buffer();
-        final int event = events.bodyOffset();
+        final int event = EventPublisher.BODY_OFFSET;
         commandAttributed.wrap(target, event)
             .accountId(accountId)
             .refTemplateId(command.templateId)

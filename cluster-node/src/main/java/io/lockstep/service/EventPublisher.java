@@ -1,6 +1,5 @@
 package io.lockstep.service;
 
-import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.sbe.EventChain;
@@ -30,18 +29,20 @@ import static org.agrona.UnsafeApi.putLong;
  */
 final class EventPublisher
 {
-    private static final int BODY_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
+    static final int BODY_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int INDEX_IN_COMMAND_OFFSET = BODY_OFFSET + EventHeaderEncoder.indexInCommandEncodingOffset();
     private static final int SCHEMA =
         GenesisRecordedEncoder.SCHEMA_ID | GenesisRecordedEncoder.SCHEMA_VERSION << Short.SIZE;
 
-    private final BufferClaim claim = new BufferClaim();
     private final UnsafeBuffer scratch = new UnsafeBuffer(ByteBuffer.allocateDirect(EventStream.MAX_EVENT_LENGTH));
+    private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final CommandContext command;
     private final NodeStatus status;
+    private final ServiceCounters counters;
 
     private EventChannel channel;
     private RecordedTail recorded = RecordedTail.emptyAt(0);
+    private long recordedPosition;
     private long eventSeq;
     private long eventPosition;
     private long chainHash;
@@ -51,8 +52,6 @@ final class EventPublisher
     private long clusterTimeNs;
     private int indexInCommand;
 
-    private MutableDirectBuffer buffer;
-    private int offset;
     private long address;
     private int length;
     private boolean isOpen;
@@ -68,6 +67,7 @@ final class EventPublisher
     {
         this.command = command;
         this.status = status;
+        counters = status.counters();
     }
 
     /** Restores the replicated fields from a snapshot. */
@@ -92,8 +92,9 @@ final class EventPublisher
     {
         this.channel = channel;
         this.recorded = recorded;
-        Invariants.require(eventPosition <= recorded.position(), "the recording reaches the state");
-        if (eventPosition == recorded.position())
+        recordedPosition = recorded.position();
+        Invariants.require(eventPosition <= recordedPosition, "the recording reaches the state");
+        if (eventPosition == recordedPosition)
         {
             requireRecordedHash();
         }
@@ -107,7 +108,7 @@ final class EventPublisher
     void onNewLeadershipTerm(final long leadershipTermId)
     {
         Invariants.require(
-            eventPosition >= recorded.position() || leadershipTermId <= recorded.leadershipTermId(),
+            eventPosition >= recordedPosition || leadershipTermId <= recorded.leadershipTermId(),
             "the log holds every command whose events were recorded");
         this.leadershipTermId = leadershipTermId;
         status.onLeadershipTerm(leadershipTermId);
@@ -118,7 +119,7 @@ final class EventPublisher
         Invariants.require(!isOpen, "the last command was ended");
         this.clusterTimeNs = clusterTimeNs;
         indexInCommand = 0;
-        isReplaying = eventPosition < recorded.position();
+        isReplaying = eventPosition < recordedPosition;
     }
 
     /** Counts a refused command, unless that was done before the process started. */
@@ -126,7 +127,7 @@ final class EventPublisher
     {
         if (RejectCode.NONE != code && !isReplaying)
         {
-            status.counters().onRefusal(code);
+            counters.onRefusal(code);
         }
     }
 
@@ -204,27 +205,21 @@ final class EventPublisher
         }
         length = BODY_OFFSET + blockLength;
         final long endPosition = EventStream.positionAfter(eventPosition, length);
-        isClaimed = endPosition > recorded.position();
+        isClaimed = endPosition > recordedPosition;
         if (isClaimed)
         {
-            Invariants.require(eventPosition >= recorded.position(), "no event straddles the end of the recording");
-            final long claimedPosition = channel.claim(length, claim);
-            Invariants.require(claimedPosition == endPosition, "the stream is where its events put it");
-            buffer = claim.buffer();
-            offset = claim.offset();
-            Invariants.require(null == buffer.byteArray(), "the stream is outside of the heap");
-            status.counters().onEvent(templateId);
+            Invariants.require(eventPosition >= recordedPosition, "no event straddles the end of the recording");
+            address = channel.claim(endPosition, length);
+            counters.onEvent(templateId);
         }
         else
         {
-            buffer = scratch;
-            offset = 0;
+            address = scratch.addressOffset();
         }
         isOpen = true;
         eventSeq++;
         eventPosition = endPosition;
 
-        address = buffer.addressOffset() + offset;
         final long body = address + BODY_OFFSET;
         putLong(address, join(blockLength | templateId << Short.SIZE, SCHEMA));
         putLong(body + EventHeaderEncoder.eventSeqEncodingOffset(), eventSeq);
@@ -234,16 +229,11 @@ final class EventPublisher
         return body;
     }
 
-    /** The buffer with the open event. */
+    /** The open event, whose body begins at {@link #BODY_OFFSET}. */
     MutableDirectBuffer buffer()
     {
+        buffer.wrap(address, length);
         return buffer;
-    }
-
-    /** Offset of the open event's body in {@link #buffer}. */
-    int bodyOffset()
-    {
-        return offset + BODY_OFFSET;
     }
 
     private void finish(final boolean isLastOfCommand)
@@ -255,9 +245,9 @@ final class EventPublisher
         putLong(address + length - EventChain.HASH_LENGTH, chainHash);
         if (isClaimed)
         {
-            claim.commit();
+            channel.commit();
         }
-        else if (eventPosition == recorded.position())
+        else if (eventPosition == recordedPosition)
         {
             requireRecordedHash();
         }

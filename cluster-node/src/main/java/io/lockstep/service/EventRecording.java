@@ -48,8 +48,9 @@ final class EventRecording implements RecordedChannel
     private final long recordingId;
     private final EventDisk disk;
     private final EventBatch batch;
-    private long position;
     private long endOfFile;
+    /** A claim at the end of a term only makes Aeron begin the next one. */
+    private final BufferClaim unused = new BufferClaim();
     private long publishedNs = System.nanoTime() - INTERVAL_NS;
 
     /**
@@ -61,19 +62,29 @@ final class EventRecording implements RecordedChannel
      */
     EventRecording(final Cluster cluster, final long eventPosition, final EventDisk disk)
     {
+        this(cluster.aeron(), cluster.context().archiveContext(), cluster.idleStrategy(), eventPosition, disk);
+    }
+
+    /** The same outside of a cluster. */
+    EventRecording(
+        final Aeron aeron,
+        final AeronArchive.Context archiveContext,
+        final IdleStrategy idleStrategy,
+        final long eventPosition,
+        final EventDisk disk)
+    {
         this.disk = disk;
-        idleStrategy = cluster.idleStrategy();
-        final Aeron aeron = cluster.aeron();
+        this.idleStrategy = idleStrategy;
         counters = aeron.countersReader();
-        try (AeronArchive archive = connect(cluster))
+        try (AeronArchive archive = connect(archiveContext))
         {
             final RecordingDescriptor found = RecordingDescriptor.findCovering(archive, idleStrategy, eventPosition);
             tail = null == found ? RecordedTail.emptyAt(eventPosition) :
                 new RecordedTailReader(archive, aeron, idleStrategy).read(found);
             publication = aeron.addExclusivePublication(
                 publicationChannel(tail.streamPosition()), EventStream.STREAM_ID);
-            batch = new EventBatch(publication.sessionId());
-            position = tail.streamPosition();
+            final long position = tail.streamPosition();
+            batch = new EventBatch(publication.sessionId(), position, publication::offerBlock);
             disk.beginUnforced(() -> begin(archive, found));
             recordingCounterId = recordingCounter(archive);
             recordingId = RecordingPos.getRecordingId(counters, recordingCounterId);
@@ -83,10 +94,9 @@ final class EventRecording implements RecordedChannel
         }
     }
 
-    private AeronArchive connect(final Cluster cluster)
+    private AeronArchive connect(final AeronArchive.Context context)
     {
-        final AeronArchive.AsyncConnect asyncConnect =
-            AeronArchive.asyncConnect(cluster.context().archiveContext().clone());
+        final AeronArchive.AsyncConnect asyncConnect = AeronArchive.asyncConnect(context.clone());
         AeronArchive archive = asyncConnect.poll();
         while (null == archive)
         {
@@ -156,33 +166,39 @@ final class EventRecording implements RecordedChannel
     }
 
     @Override
-    public long claim(final int length, final BufferClaim claim)
+    public long claim(final long endPosition, final int length)
     {
-        final long end = EventStream.positionAfter(position, length);
-        final int frameLength = EventBatch.frameLength(length);
-        final long begin = end - frameLength;
-        if (0 == (begin & EventStream.TERM_LENGTH - 1))
+        if (!batch.reaches(endPosition))
         {
-            beginTerm(begin, length, claim);
+            beginBatch(endPosition - EventBatch.frameLength(length), length);
         }
-        else if (!batch.hasRoomFor(frameLength))
-        {
-            publish();
-        }
-        batch.claim(begin, length, claim);
-        position = end;
-        return end;
+        return batch.claim(endPosition, length);
     }
 
-    private void beginTerm(final long begin, final int length, final BufferClaim claim)
+    private void beginBatch(final long begin, final int length)
     {
         publish();
-        if (begin != position)
+        if (0 == (begin & EventStream.TERM_LENGTH - 1))
+        {
+            beginTerm(begin, length);
+        }
+        batch.restart(begin);
+    }
+
+    @Override
+    public void commit()
+    {
+        batch.commit();
+    }
+
+    private void beginTerm(final long begin, final int length)
+    {
+        if (begin != batch.position())
         {
             // A claim that the last term has no room for makes Aeron fill that term up.
             for (long result = 0; Publication.ADMIN_ACTION != result; await(result))
             {
-                result = publication.tryClaim(length, claim);
+                result = publication.tryClaim(length, unused);
             }
         }
         if (begin >= endOfFile)
@@ -194,7 +210,7 @@ final class EventRecording implements RecordedChannel
 
     private void publish()
     {
-        for (long result = batch.offerTo(publication); result < 0; result = batch.offerTo(publication))
+        for (long result = batch.offer(); result < 0; result = batch.offer())
         {
             await(result);
         }
@@ -230,7 +246,7 @@ final class EventRecording implements RecordedChannel
             return 0;
         }
         requireRecorded();
-        final long result = batch.offerTo(publication);
+        final long result = batch.offer();
         if (result < 0)
         {
             requireBackPressure(result);
@@ -288,7 +304,7 @@ final class EventRecording implements RecordedChannel
         final long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT_NS;
         try
         {
-            final long end = batch.offerTo(publication);
+            final long end = batch.offer();
             while (!isRecorded(end) && System.nanoTime() - deadlineNs < 0)
             {
                 idleStrategy.idle();

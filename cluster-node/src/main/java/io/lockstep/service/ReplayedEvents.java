@@ -1,6 +1,5 @@
 package io.lockstep.service;
 
-import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.core.types.InvariantViolation;
 
 /**
@@ -19,9 +18,15 @@ record ReplayedEvents(LogMark mark) implements RecordedChannel
     }
 
     @Override
-    public long claim(final int length, final BufferClaim claim)
+    public long claim(final long endPosition, final int length)
     {
         throw new InvariantViolation("the replay has an event after " + mark.eventSeq() + ", where it should end");
+    }
+
+    @Override
+    public void commit()
+    {
+        // Nothing was claimed.
     }
 
     @Override

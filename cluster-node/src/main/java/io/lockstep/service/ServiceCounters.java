@@ -2,6 +2,8 @@ package io.lockstep.service;
 
 import io.lockstep.core.types.RejectCode;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -31,10 +33,12 @@ public final class ServiceCounters
         SESSIONS
     }
 
+    private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
     private static final int MAX_EVENT_TYPES = 64;
     private static final long COMPARISON_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final AtomicLongArray events = new AtomicLongArray(MAX_EVENT_TYPES);
+    /** Plain, because every event counts here. The end of a command's events makes the counts visible. */
+    private final long[] events = new long[MAX_EVENT_TYPES];
     private final AtomicLongArray refusals = new AtomicLongArray(RejectCode.values().length);
     private final AtomicLongArray stocks = new AtomicLongArray(Stock.values().length);
     private final AtomicLong clusterTimeNs = new AtomicLong();
@@ -44,17 +48,12 @@ public final class ServiceCounters
 
     void onEvent(final int templateId)
     {
-        increment(events, templateId);
+        events[templateId]++;
     }
 
     void onRefusal(final RejectCode code)
     {
-        increment(refusals, code.ordinal());
-    }
-
-    private static void increment(final AtomicLongArray counts, final int index)
-    {
-        counts.setOpaque(index, counts.getPlain(index) + 1);
+        refusals.setOpaque(code.ordinal(), refusals.getPlain(code.ordinal()) + 1);
     }
 
     void stock(final Stock stock, final long size)
@@ -94,7 +93,7 @@ public final class ServiceCounters
      */
     public long events(final int templateId)
     {
-        return events.getOpaque(templateId);
+        return (long)COUNT.getAcquire(events, templateId);
     }
 
     /**

@@ -10,8 +10,10 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.testing.Await;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,7 @@ import java.util.Arrays;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A batch puts the same bytes into the log as one claim after the other. */
@@ -42,9 +45,9 @@ class EventBatchTest
         void write(ExclusivePublication publication);
     }
 
-    private static void fill(final BufferClaim claim, final int number)
+    private static void fill(final long address, final int length, final int number)
     {
-        claim.buffer().setMemory(claim.offset(), claim.length(), (byte)(1 + number % 100));
+        new UnsafeBuffer(address, length).setMemory(0, length, (byte)(1 + number % 100));
     }
 
     /** Every length from 8 bytes to the longest comes up, whole words or not. */
@@ -59,34 +62,37 @@ class EventBatchTest
         for (int i = 0; i < EVENTS; i++)
         {
             assertTrue(publication.tryClaim(length(i), claim) > 0);
-            fill(claim, i);
+            fill(claim.buffer().addressOffset() + claim.offset(), length(i), i);
             claim.commit();
         }
     }
 
     private static void offerBatches(final ExclusivePublication publication)
     {
-        final EventBatch batch = new EventBatch(publication.sessionId());
-        final BufferClaim claim = new BufferClaim();
         long position = publication.position();
+        final EventBatch batch = new EventBatch(publication.sessionId(), position, publication::offerBlock);
         for (int i = 0; i < EVENTS; i++)
         {
-            if (!batch.hasRoomFor(EventBatch.frameLength(length(i))))
+            final long end = EventStream.positionAfter(position, length(i));
+            if (!batch.reaches(end))
             {
-                assertEquals(position, batch.offerTo(publication));
+                assertEquals(position, batch.offer());
+                batch.restart(position);
             }
-            batch.claim(position, length(i), claim);
-            position = EventStream.positionAfter(position, length(i));
-            fill(claim, i);
-            claim.commit();
+            else if (0 == i % 97)
+            {
+                assertEquals(position, batch.offer(), "a batch goes on after it was published early");
+            }
+            fill(batch.claim(end, length(i)), length(i), i);
+            batch.commit();
+            position = end;
         }
         assertTrue(batch.isReady());
-        batch.claim(position, 8, claim);
-        fill(claim, 0);
+        fill(batch.claim(EventStream.positionAfter(position, 8), 8), 8, 0);
         assertFalse(batch.isReady());
-        assertEquals(position, batch.offerTo(publication), "an event that is not finished stays away");
+        assertEquals(position, batch.offer(), "an event that is not finished stays away");
         assertFalse(batch.isReady());
-        assertEquals(position, batch.offerTo(publication));
+        assertEquals(position, batch.offer());
     }
 
     private byte[] recorded(final Aeron aeron, final Writer writer)
@@ -139,5 +145,30 @@ class EventBatchTest
             assertEquals(-1, Arrays.mismatch(expected, actual));
             assertArrayEquals(expected, actual);
         }
+    }
+
+    @Test
+    void shouldNotReachIntoTheNextTerm()
+    {
+        final long termEnd = EventStream.TERM_LENGTH;
+        final EventBatch batch = new EventBatch(0, 0, (frames, offset, length) -> termEnd);
+        assertFalse(batch.reaches(64), "its writer sees the first event");
+        batch.restart(termEnd - 64);
+        assertTrue(batch.reaches(termEnd));
+        batch.claim(termEnd, 32);
+        batch.commit();
+        assertEquals(termEnd, batch.offer());
+        assertFalse(batch.reaches(termEnd + 64), "a term that is exactly full has ended too");
+    }
+
+    @Test
+    void shouldStopWhenTheStreamIsElsewhere()
+    {
+        final EventBatch batch = new EventBatch(0, 0, (frames, offset, length) -> 96);
+        batch.restart(0);
+        assertThrows(InvariantViolation.class, () -> batch.claim(96, 32));
+        batch.claim(64, 32);
+        batch.commit();
+        assertThrows(InvariantViolation.class, batch::offer);
     }
 }

@@ -158,14 +158,6 @@ class EventPublisherTest
     }
 
     @Test
-    void shouldStopWhenTheStreamIsSomewhereElse()
-    {
-        final ServiceFixture service = new ServiceFixture().startEmpty();
-        service.channel.position = 32;
-        assertThrows(InvariantViolation.class, () -> service.send(service.genesis()));
-    }
-
-    @Test
     void shouldMakeAgainButNotWriteAgainWhatIsRecorded()
     {
         final ServiceFixture before = new ServiceFixture().startEmpty().setUp();

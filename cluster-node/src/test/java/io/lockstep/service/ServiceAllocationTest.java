@@ -1,10 +1,8 @@
 package io.lockstep.service;
 
 import com.sun.management.ThreadMXBean;
-import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.ExchangeLimits;
-import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
@@ -37,14 +35,17 @@ class ServiceAllocationTest
     private static final class Discarded implements EventChannel
     {
         private final UnsafeBuffer frame = new UnsafeBuffer(ByteBuffer.allocateDirect(2048));
-        private long position;
 
         @Override
-        public long claim(final int length, final BufferClaim claim)
+        public long claim(final long endPosition, final int length)
         {
-            claim.wrap(frame, 0, EventStream.FRAME_HEADER_LENGTH + length);
-            position = EventStream.positionAfter(position, length);
-            return position;
+            return frame.addressOffset();
+        }
+
+        @Override
+        public void commit()
+        {
+            // Nobody reads it.
         }
     }
 

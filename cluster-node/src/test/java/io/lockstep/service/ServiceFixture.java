@@ -1,8 +1,8 @@
 package io.lockstep.service;
 
 import io.aeron.cluster.service.ClientSession;
-import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.types.Invariants;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.CreateAccountEncoder;
@@ -119,19 +119,26 @@ final class ServiceFixture
     static final class KeptEvents implements EventChannel
     {
         final List<UnsafeBuffer> frames = new ArrayList<>();
-        long position;
         /** What an event finds where it is written, as if the stream's memory had been used before. */
         byte filler = 0x77;
+        long position;
 
         @Override
-        public long claim(final int length, final BufferClaim claim)
+        public long claim(final long endPosition, final int length)
         {
             final UnsafeBuffer frame = new UnsafeBuffer(ByteBuffer.allocateDirect(FRAME_HEADER_LENGTH + length));
             frame.setMemory(0, frame.capacity(), filler);
-            claim.wrap(frame, 0, frame.capacity());
             frames.add(frame);
             position = EventStream.positionAfter(position, length);
-            return position;
+            Invariants.require(position == endPosition, "the stream is where its events put it");
+            return frame.addressOffset() + FRAME_HEADER_LENGTH;
+        }
+
+        @Override
+        public void commit()
+        {
+            final UnsafeBuffer frame = frames.get(frames.size() - 1);
+            frame.putInt(0, frame.capacity());
         }
 
         byte[] event(final int index)

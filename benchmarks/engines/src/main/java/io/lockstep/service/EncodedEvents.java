@@ -1,6 +1,7 @@
 package io.lockstep.service;
 
 import io.lockstep.core.ExchangeEvents;
+import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
 
@@ -17,7 +18,8 @@ public final class EncodedEvents implements AutoCloseable
     private final NodeStatus status = new NodeStatus();
     private final EventPublisher publisher = new EventPublisher(command, status);
     private final ExchangeEvents encoder = new EventEncoder(command, publisher, status);
-    private final RecordedEventChannel recording;
+    private final MemoryEventChannel memory;
+    private final EventArchive archive;
 
     /**
      * An empty stream in memory.
@@ -34,8 +36,9 @@ public final class EncodedEvents implements AutoCloseable
      */
     public EncodedEvents(final Path folder)
     {
-        recording = null == folder ? null : new RecordedEventChannel(folder);
-        publisher.start(null == recording ? new MemoryEventChannel() : recording, RecordedTail.emptyAt(0));
+        memory = null == folder ? new MemoryEventChannel() : null;
+        archive = null == folder ? null : new EventArchive(folder);
+        publisher.start(null == folder ? memory : archive.recording(), RecordedTail.emptyAt(0));
         publisher.onNewLeadershipTerm(0);
     }
 
@@ -72,23 +75,31 @@ public final class EncodedEvents implements AutoCloseable
         return publisher.chainHash();
     }
 
-    /**
-     * Wait until all events are on disk, if they are recorded.
-     */
+    /** Do what a node does between the entries of its log. */
+    public void doBackgroundWork()
+    {
+        if (null != archive)
+        {
+            archive.recording().publish(System.nanoTime());
+        }
+    }
+
+    /** Wait until all events are in the terms, and on disk if they are recorded. */
     public void awaitRecorded()
     {
-        if (null != recording)
+        if (null == archive)
         {
-            recording.awaitRecorded();
+            memory.publish();
+        }
+        else
+        {
+            archive.recording().awaitRecorded(publisher.eventPosition());
         }
     }
 
     @Override
     public void close()
     {
-        if (null != recording)
-        {
-            recording.close();
-        }
+        CloseHelper.close(archive);
     }
 }

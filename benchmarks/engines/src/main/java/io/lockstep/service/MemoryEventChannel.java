@@ -1,40 +1,48 @@
 package io.lockstep.service;
 
-import io.aeron.logbuffer.BufferClaim;
-import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.sbe.EventStream;
+import org.agrona.BufferUtil;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-
 /**
- * Three terms of memory used round and round, as large as those of the real stream, so that what is written leaves the
- * cache as it does there.
+ * Gathers events in a node's batch, and copies each batch into three terms of memory as Aeron does. The terms are as
+ * large as the real ones, so what is written leaves the cache as it does there.
  */
 final class MemoryEventChannel implements EventChannel
 {
     private static final int LENGTH = 3 * EventStream.TERM_LENGTH;
-    private static final long VERSION_FLAGS_TYPE =
-        (long)DataHeaderFlyweight.HDR_TYPE_DATA << 48 | (long)DataHeaderFlyweight.BEGIN_AND_END_FLAGS << 40;
+    private static final int PAGE_LENGTH = 4096;
 
-    private final UnsafeBuffer terms =
-        new UnsafeBuffer(ByteBuffer.allocateDirect(LENGTH));
-    private long position;
+    private final UnsafeBuffer terms = new UnsafeBuffer(BufferUtil.allocateDirectAligned(LENGTH, PAGE_LENGTH));
+    private final EventBatch batch = new EventBatch(0, 0, this::copy);
 
     @Override
-    public long claim(final int length, final BufferClaim claim)
+    public long claim(final long endPosition, final int length)
     {
-        position = EventStream.positionAfter(position, length);
-        final int frameLength = length + EventStream.FRAME_HEADER_LENGTH;
-        final int alignedLength =
-            frameLength + EventStream.FRAME_ALIGNMENT - 1 & -EventStream.FRAME_ALIGNMENT;
-        final long start = position - alignedLength;
-        final int offset = (int)(start % LENGTH);
-        terms.putLong(offset, VERSION_FLAGS_TYPE | -frameLength & 0xFFFF_FFFFL, ByteOrder.LITTLE_ENDIAN);
-        terms.putLong(offset + 8, start & EventStream.TERM_LENGTH - 1, ByteOrder.LITTLE_ENDIAN);
-        terms.putLong(offset + 16, EventStream.STREAM_ID, ByteOrder.LITTLE_ENDIAN);
-        claim.wrap(terms, offset, frameLength);
-        return position;
+        if (!batch.reaches(endPosition))
+        {
+            publish();
+            batch.restart(endPosition - EventBatch.frameLength(length));
+        }
+        return batch.claim(endPosition, length);
+    }
+
+    @Override
+    public void commit()
+    {
+        batch.commit();
+    }
+
+    /** Copies the events that were gathered. */
+    void publish()
+    {
+        batch.offer();
+    }
+
+    private long copy(final MutableDirectBuffer frames, final int offset, final int length)
+    {
+        terms.putBytes((int)((batch.position() - length) % LENGTH), frames, offset, length);
+        return batch.position();
     }
 }

@@ -1,0 +1,72 @@
+package io.lockstep.service;
+
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.ArchivingMediaDriver;
+import io.aeron.archive.checksum.Checksums;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
+import org.agrona.concurrent.BackoffIdleStrategy;
+
+import java.nio.file.Path;
+
+/**
+ * The recording of a node of the profile {@code durable}, without the node. An archive writes each block with a CRC,
+ * and an {@link EventDisk} forces the files. Not safe for use by several threads.
+ */
+final class EventArchive implements AutoCloseable
+{
+    private static final String LOCAL = CommonContext.IPC_CHANNEL;
+    private static final int FORCE_DATA = 1;
+
+    private final ArchivingMediaDriver driver;
+    private final Aeron aeron;
+    private final EventDisk disk;
+    private final EventRecording recording;
+
+    /** @param folder for the recording, new or empty. */
+    EventArchive(final Path folder)
+    {
+        final String aeronDirectory = CommonContext.generateRandomDirName();
+        final Archive.Context archive = new Archive.Context()
+            .aeronDirectoryName(aeronDirectory)
+            .archiveDir(folder.toFile())
+            .controlChannelEnabled(false)
+            .archiveClientContext(new AeronArchive.Context().controlResponseChannel(LOCAL))
+            .replicationChannel("aeron:udp?endpoint=localhost:0")
+            .threadingMode(ArchiveThreadingMode.SHARED)
+            .fileSyncLevel(FORCE_DATA)
+            .catalogFileSyncLevel(FORCE_DATA)
+            .recordChecksum(Checksums.crc32c())
+            .recordingEventsEnabled(false);
+        driver = ArchivingMediaDriver.launch(
+            new MediaDriver.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .dirDeleteOnShutdown(true)
+                .threadingMode(ThreadingMode.SHARED)
+                .termBufferSparseFile(true),
+            archive);
+        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
+        disk = new EventDisk(folder, archive::fileSyncLevel, FORCE_DATA, Thread::new, LangUtil::rethrowUnchecked);
+        recording = new EventRecording(
+            aeron,
+            new AeronArchive.Context().aeron(aeron).controlRequestChannel(LOCAL).controlResponseChannel(LOCAL),
+            new BackoffIdleStrategy(), 0, disk);
+    }
+
+    EventRecording recording()
+    {
+        return recording;
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(recording, disk, aeron, driver);
+    }
+}
