@@ -1,9 +1,8 @@
 package io.lockstep.core;
 
-import io.lockstep.core.book.BookMemory;
 import io.lockstep.core.book.BookSide;
+import io.lockstep.core.book.Books;
 import io.lockstep.core.book.Order;
-import io.lockstep.core.book.OrderBook;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.Side;
 
@@ -19,6 +18,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 final class Auction
 {
     private final MatchingEngine engine;
+    private final Books books;
     private final Order bid;
     private final Order ask;
     private long anchorTicks;
@@ -26,11 +26,12 @@ final class Auction
     private long lots;
     private long surplusLots;
 
-    Auction(final MatchingEngine engine, final BookMemory memory)
+    Auction(final MatchingEngine engine, final ExchangeState state)
     {
         this.engine = engine;
-        bid = memory.newView();
-        ask = memory.newView();
+        books = state.books;
+        bid = state.memory.newView();
+        ask = state.memory.newView();
     }
 
     /** Auction price, NULL_VALUE when nothing trades. */
@@ -53,11 +54,11 @@ final class Auction
     }
 
     /** Finds the price and the traded quantity. It does not change the book. */
-    void find(final OrderBook book, final Instrument instrument)
+    void find(final Instrument instrument)
     {
         clear();
-        final BookSide bids = book.side(Side.BUY);
-        final BookSide asks = book.side(Side.SELL);
+        final BookSide bids = books.side(instrument.instrumentId(), Side.BUY);
+        final BookSide asks = books.side(instrument.instrumentId(), Side.SELL);
         if (bids.isEmpty() || asks.isEmpty() || bids.bestTicks() < asks.bestTicks())
         {
             return;
@@ -118,13 +119,13 @@ final class Auction
     }
 
     /** Trades the quantity that {@link #find} found, always the best bid with the best ask. */
-    void uncross(final OrderBook book)
+    void uncross(final Instrument instrument)
     {
         long leftLots = NULL_VALUE == lots ? 0 : lots;
         while (leftLots > 0)
         {
-            bid.at(book.side(Side.BUY).firstOrder());
-            ask.at(book.side(Side.SELL).firstOrder());
+            bid.at(books.side(instrument.instrumentId(), Side.BUY).firstOrder());
+            ask.at(books.side(instrument.instrumentId(), Side.SELL).firstOrder());
             final long tradedLots = Math.min(leftLots, Math.min(bid.leavesLots(), ask.leavesLots()));
             leftLots -= tradedLots;
             engine.cross(bid, ask, tradedLots, priceTicks);

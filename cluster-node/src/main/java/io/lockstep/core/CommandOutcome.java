@@ -69,41 +69,31 @@ public final class CommandOutcome
         return this;
     }
 
-    /**
-     * @return NONE when the command was applied, now or earlier.
-     */
+    /** @return NONE when the command was applied, now or earlier. */
     public RejectCode code()
     {
         return code;
     }
 
-    /**
-     * @return whether the command changed nothing, because its effect existed already.
-     */
+    /** @return whether the command changed nothing, because its effect existed already. */
     public boolean isDuplicate()
     {
         return isDuplicate;
     }
 
-    /**
-     * @return whether {@link #orderState} is part of the answer.
-     */
+    /** @return whether {@link #orderState} is part of the answer. */
     public boolean hasOrderState()
     {
         return orderStateCount > 0;
     }
 
-    /**
-     * @return the order that a query or a repeated command names.
-     */
+    /** @return the order that a query or a repeated command names. */
     public OrderState orderState()
     {
         return orderStates[0];
     }
 
-    /**
-     * @return number of orders that the answer has. Only a repeated order list has several.
-     */
+    /** @return number of orders that the answer has. Only a repeated order list has several. */
     public int orderStateCount()
     {
         return orderStateCount;
@@ -118,17 +108,13 @@ public final class CommandOutcome
         return orderStates[number];
     }
 
-    /**
-     * @return available amount after a money command, NULL_VALUE after other commands.
-     */
+    /** @return available amount after a money command, NULL_VALUE after other commands. */
     public long available()
     {
         return available;
     }
 
-    /**
-     * @return held amount after a money command, NULL_VALUE after other commands.
-     */
+    /** @return held amount after a money command, NULL_VALUE after other commands. */
     public long held()
     {
         return held;

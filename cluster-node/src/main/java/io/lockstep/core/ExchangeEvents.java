@@ -16,29 +16,19 @@ import io.lockstep.core.ubs.BalanceLeg;
  */
 public interface ExchangeEvents
 {
-    /**
-     * @param chainId name of the event chain.
-     */
+    /** @param chainId name of the event chain. */
     void onGenesis(long chainId);
 
-    /**
-     * @param asset new asset.
-     */
+    /** @param asset new asset. */
     void onAssetCreated(Asset asset);
 
-    /**
-     * @param instrument new instrument.
-     */
+    /** @param instrument new instrument. */
     void onInstrumentCreated(Instrument instrument);
 
-    /**
-     * @param account new account.
-     */
+    /** @param account new account. */
     void onAccountCreated(Account account);
 
-    /**
-     * @param account with its new status and fee group.
-     */
+    /** @param account with its new status and fee group. */
     void onAccountChanged(Account account);
 
     /**
@@ -65,9 +55,7 @@ public interface ExchangeEvents
      */
     void onOrderRatesChanged(long accountId, int perTenSeconds, int perDay);
 
-    /**
-     * @param change of one balance.
-     */
+    /** @param change of one balance. */
     void onBalanceChanged(BalanceChange change);
 
     /**
@@ -197,9 +185,7 @@ public interface ExchangeEvents
      */
     void onOrderTriggered(Order order, long accountSeq, long lastPriceTicks);
 
-    /**
-     * @param trade one settled fill.
-     */
+    /** @param trade one settled fill. */
     void onTrade(Trade trade);
 
     /**
@@ -215,8 +201,6 @@ public interface ExchangeEvents
     void onCommandRejected(
         RejectCode code, long accountId, long orderId, int instrumentId, int assetId, RequestId requestId);
 
-    /**
-     * @param stateHash hash of the state at this position of the log.
-     */
+    /** @param stateHash hash of the state at this position of the log. */
     void onStateHashTaken(long stateHash);
 }

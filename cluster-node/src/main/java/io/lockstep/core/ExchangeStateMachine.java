@@ -30,6 +30,7 @@ public final class ExchangeStateMachine
     private final ExchangeEvents events;
     private final ExchangeState state = new ExchangeState();
     private final CommandOutcome outcome = new CommandOutcome();
+    private final StateWalk walk = new StateWalk(state);
     private final StateHasher hasher = new StateHasher();
     private final OrderDesk orders;
     private final OrderListDesk orderLists;
@@ -40,9 +41,7 @@ public final class ExchangeStateMachine
     private final Administration administration;
     private final Lookahead lookahead = new Lookahead(state);
 
-    /**
-     * @param events receiver of all changes.
-     */
+    /** @param events receiver of all changes. */
     public ExchangeStateMachine(final ExchangeEvents events)
     {
         this.events = events;
@@ -79,9 +78,7 @@ public final class ExchangeStateMachine
         return Math.max(state.nowNs, timestampNs);
     }
 
-    /**
-     * @return cluster time of the current command, which never goes back.
-     */
+    /** @return cluster time of the current command, which never goes back. */
     public long nowNs()
     {
         return state.nowNs;
@@ -154,9 +151,7 @@ public final class ExchangeStateMachine
         return outcome;
     }
 
-    /**
-     * @return level of the commands that are taken; 0 for those of the first release.
-     */
+    /** @return level of the commands that are taken; 0 for those of the first release. */
     public int featureLevel()
     {
         return state.featureLevel;
@@ -506,9 +501,7 @@ public final class ExchangeStateMachine
         return stateHash;
     }
 
-    /**
-     * @return hash of the state. This reads all of it and allocates.
-     */
+    /** @return hash of the state. This reads all of it and allocates. */
     public long stateHash()
     {
         visit(hasher.reset());
@@ -522,20 +515,16 @@ public final class ExchangeStateMachine
      */
     public void visit(final StateVisitor visitor)
     {
-        new StateWalk(state).show(visitor);
+        walk.show(visitor);
     }
 
-    /**
-     * @return accounts and balances. Callers outside of the core must only read them.
-     */
+    /** @return accounts and balances. Callers outside of the core must only read them. */
     public UBSCore balances()
     {
         return state.ubs;
     }
 
-    /**
-     * @return assets and instruments.
-     */
+    /** @return assets and instruments. */
     public ReferenceData referenceData()
     {
         return state.referenceData;
@@ -547,65 +536,49 @@ public final class ExchangeStateMachine
         return state;
     }
 
-    /**
-     * @return prefetcher for the next commands.
-     */
+    /** @return prefetcher for the next commands. */
     public Lookahead lookahead()
     {
         return lookahead;
     }
 
-    /**
-     * @return bytes that the records of accounts, balances and orders take outside of the heap.
-     */
+    /** @return bytes that the records of accounts, balances and orders take outside of the heap. */
     public long recordBytes()
     {
         return state.ubs.recordBytes() + state.memory.recordBytes() + state.orders.ended().recordBytes();
     }
 
-    /**
-     * @return number of open orders.
-     */
+    /** @return number of open orders. */
     public int openOrderCount()
     {
         return state.orders.openCount();
     }
 
-    /**
-     * @return number of transfers that are remembered.
-     */
+    /** @return number of transfers that are remembered. */
     public int transferCount()
     {
         return state.transfers.size();
     }
 
-    /**
-     * @return number of withdrawals that are held.
-     */
+    /** @return number of withdrawals that are held. */
     public int pendingWithdrawalCount()
     {
         return state.withdrawals.size();
     }
 
-    /**
-     * @return name of the event chain; 0 before genesis.
-     */
+    /** @return name of the event chain; 0 before genesis. */
     public long chainId()
     {
         return state.chainId;
     }
 
-    /**
-     * @return id of the next order.
-     */
+    /** @return id of the next order. */
     public long nextOrderId()
     {
         return state.nextOrderId;
     }
 
-    /**
-     * @return id of the next trade.
-     */
+    /** @return id of the next trade. */
     public long nextTradeId()
     {
         return state.nextTradeId;

@@ -21,6 +21,8 @@ final class FillPlanner
     private final Order order;
     private final LongHashSet ownPrices = new LongHashSet();
     private boolean areOwnPricesKnown;
+    /** Orders of others that may still be read before it is cheaper to read those of the owner. */
+    private int ordersLeft;
     private long lots;
     private long quoteAmount;
 
@@ -42,15 +44,17 @@ final class FillPlanner
     }
 
     /**
-     * @param draft        incoming order.
-     * @param hasOwnOrders whether its owner has other open orders in this instrument.
+     * @param draft  incoming order.
+     * @param isOpen whether the order itself counts among its owner's open orders.
      */
-    void plan(final OrderDraft draft, final boolean hasOwnOrders)
+    void plan(final OrderDraft draft, final boolean isOpen)
     {
         lots = 0;
         quoteAmount = 0;
         areOwnPricesKnown = false;
-        planLevels(draft, hasOwnOrders && SelfTradePrevention.NONE != draft.selfTradePrevention);
+        ordersLeft = state.ubs.accountAt(draft.accountIndex).openOrderCount();
+        planLevels(draft, SelfTradePrevention.NONE != draft.selfTradePrevention && state.orders.hasOpen(
+            state.ubs.accountAt(draft.accountIndex), draft.instrument.instrumentId(), isOpen ? 2 : 1));
         if (areOwnPricesKnown)
         {
             // One by one: to clear a set takes as long as it was ever large.
@@ -60,16 +64,14 @@ final class FillPlanner
 
     private void planLevels(final OrderDraft draft, final boolean mayMeetOwner)
     {
-        final BookSide opposite = state.books.book(draft.instrument.instrumentId()).opposite(draft.side);
+        final BookSide opposite = state.books.opposite(draft.instrument.instrumentId(), draft.side);
         final long unit = draft.instrument.quotePerTickLot();
-        long orderCount = 0;
         for (long ticks = opposite.bestTicks();
             BookSide.NONE != ticks && opposite.isWithin(draft.limitTicks, ticks);
             ticks = opposite.worseTicks(ticks))
         {
             final int level = opposite.level(ticks);
-            orderCount += opposite.orderCount(level);
-            final boolean goesOn = mayMeetOwner && mightHaveOwnOrder(ticks, orderCount, draft) ?
+            final boolean goesOn = mayMeetOwner && mightHaveOwnOrder(opposite.firstOrder(level), level, ticks, draft) ?
                 planByOrder(opposite.firstOrder(level), level, ticks, draft, unit) :
                 take(ticks, opposite.volumeLots(level), draft, unit);
             if (!goesOn)
@@ -79,14 +81,18 @@ final class FillPlanner
         }
     }
 
-    private boolean mightHaveOwnOrder(final long priceTicks, final long orderCount, final OrderDraft draft)
+    private boolean mightHaveOwnOrder(final int first, final int level, final long priceTicks, final OrderDraft draft)
     {
-        if (orderCount <= state.ubs.accountAt(draft.accountIndex).openOrderCount())
-        {
-            return true;
-        }
         if (!areOwnPricesKnown)
         {
+            for (int maker = first; level != maker && ordersLeft >= 0; maker = order.at(maker).next())
+            {
+                ordersLeft--;
+            }
+            if (ordersLeft >= 0)
+            {
+                return true;
+            }
             areOwnPricesKnown = true;
             visitOwnPrices(draft, true);
         }

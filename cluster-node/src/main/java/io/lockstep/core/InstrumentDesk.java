@@ -33,7 +33,7 @@ final class InstrumentDesk
         this.state = state;
         this.engine = engine;
         this.sweep = sweep;
-        this.auction = new Auction(engine, state.memory);
+        this.auction = new Auction(engine, state);
         this.events = events;
         this.outcome = outcome;
     }
@@ -80,11 +80,11 @@ final class InstrumentDesk
         auction.clear();
         if (InstrumentStatus.PRE_OPEN == oldStatus && InstrumentStatus.DELISTED != status)
         {
-            auction.find(state.books.book(instrument.instrumentId()), instrument);
+            auction.find(instrument);
         }
         instrument.status(status);
         events.onInstrumentStatusChanged(instrument, oldStatus, auction.priceTicks(), auction.lots());
-        auction.uncross(state.books.book(instrument.instrumentId()));
+        auction.uncross(instrument);
         if (InstrumentStatus.DELISTED == status)
         {
             outcome.withAffectedOrders(sweep.cancelAll(instrument.instrumentId()));

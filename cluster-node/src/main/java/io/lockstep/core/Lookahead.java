@@ -19,23 +19,17 @@ public final class Lookahead
     /** Most announced commands between two calls of {@link #read}. */
     public static final int MAX_COMMANDS = BookLookahead.MAX_COMMANDS;
 
-    /** An order id that no order has. Unlike NULL_VALUE, it does not ask for a look-up by the client's id. */
-    private static final long NO_ORDER_ID = 0;
-
     private final ExchangeState state;
     private final UBSCore ubs;
     private final OrderRegistry registry;
     private final BookLookahead books;
     private final Order order;
-    /** The order id in each command, or {@link #NULL_VALUE}. */
-    private final long[] orderIds = new long[MAX_COMMANDS];
-    /** The hash of the client's id in each command without an order id. */
-    private final int[] idHashes = new int[MAX_COMMANDS];
-    private final int[] newIdHashes = new int[MAX_COMMANDS];
-    private final long[] accountIds = new long[MAX_COMMANDS];
+
+    /** Of each new order: its owner, the hash of its id, and the assets that it pays and receives. */
     private final int[] accounts = new int[MAX_COMMANDS];
-    private final int[] payAssetIds = new int[MAX_COMMANDS];
-    private int newIdCount;
+    private final int[] idHashes = new int[MAX_COMMANDS];
+    private final int[] baseAssetIds = new int[MAX_COMMANDS];
+    private final int[] quoteAssetIds = new int[MAX_COMMANDS];
     private int newOrderCount;
     /** Keeps the JIT compiler from removing the reads. */
     private long sum;
@@ -45,13 +39,11 @@ public final class Lookahead
         this.state = state;
         ubs = state.ubs;
         registry = state.orders;
-        books = new BookLookahead(state.memory);
+        books = new BookLookahead(state.books, state.memory, registry.openById(), ubs);
         order = state.memory.newView();
     }
 
-    /**
-     * @return whether prefetching is likely to save more than it costs.
-     */
+    /** @return whether prefetching is likely to save more than it costs. */
     public boolean isWorthwhile()
     {
         return registry.openCount() >= BookLookahead.LEAST_ORDERS;
@@ -67,19 +59,19 @@ public final class Lookahead
         final Instrument instrument = state.referenceData.instrument(command.instrumentId);
         if (null != instrument && null != command.side)
         {
-            onNewId(command);
-            accountIds[newOrderCount] = command.accountId;
-            payAssetIds[newOrderCount] = instrument.payAssetId(command.side);
-            newOrderCount++;
-            orderIds[books.count()] = NO_ORDER_ID;
-            books.onArrival(
-                state.books.book(command.instrumentId), command.side, command.price / instrument.tickSize());
+            addNewOrder(command, instrument);
+            books.onArrival(command.instrumentId, command.side, command.price / instrument.tickSize());
         }
     }
 
-    private void onNewId(final PlaceOrder command)
+    private void addNewOrder(final PlaceOrder command, final Instrument instrument)
     {
-        newIdHashes[newIdCount++] = registry.idHash(command.accountId, command.clientOrderId);
+        // The account at index 0 stands in for an unknown one. It exists, because an instrument does.
+        accounts[newOrderCount] = Math.max(0, ubs.peekAccount(command.accountId));
+        idHashes[newOrderCount] = registry.idHash(command.accountId, command.clientOrderId);
+        baseAssetIds[newOrderCount] = instrument.baseAssetId();
+        quoteAssetIds[newOrderCount] = instrument.quoteAssetId();
+        newOrderCount++;
     }
 
     /**
@@ -89,11 +81,7 @@ public final class Lookahead
      */
     public void onChange(final OrderReference target)
     {
-        if (null != state.referenceData.instrument(target.instrumentId))
-        {
-            name(target);
-            books.onChange(state.books.book(target.instrumentId));
-        }
+        books.onChange(orderId(target));
     }
 
     /**
@@ -107,8 +95,7 @@ public final class Lookahead
         final Instrument instrument = state.referenceData.instrument(target.instrumentId);
         if (null != instrument)
         {
-            name(target);
-            books.onMove(state.books.book(target.instrumentId), price / instrument.tickSize());
+            books.onMove(orderId(target), target.instrumentId, price / instrument.tickSize());
         }
     }
 
@@ -119,57 +106,36 @@ public final class Lookahead
      */
     public void onReplace(final ReplaceOrder command)
     {
-        onNewId(command.replacement);
-        onMove(command.target, command.replacement.price);
-    }
-
-    private void name(final OrderReference target)
-    {
-        orderIds[books.count()] = target.orderId;
-        if (NULL_VALUE == target.orderId)
+        final Instrument instrument = state.referenceData.instrument(command.target.instrumentId);
+        if (null != instrument)
         {
-            idHashes[books.count()] = registry.idHash(target.accountId, target.clientOrderId);
+            addNewOrder(command.replacement, instrument);
+            onMove(command.target, command.replacement.price);
         }
     }
 
-    /** Prefetches for all announced commands. Each loop reads at addresses that the loop before has found. */
+    private long orderId(final OrderReference target)
+    {
+        return NULL_VALUE != target.orderId ? target.orderId :
+            order.at(registry.peekOpen(registry.idHash(target.accountId, target.clientOrderId))).orderId();
+    }
+
+    /** Prefetches for all announced commands. */
     public void read()
     {
         long read = 0;
-        for (int i = 0; i < books.count(); i++)
+        for (int i = 0; i < newOrderCount; i++)
         {
-            if (NO_ORDER_ID != orderIds[i])
+            read += order.at(ubs.accountAt(accounts[i]).lastOrder()).cumLots() +
+                ubs.available(ubs.peekBalance(accounts[i], baseAssetIds[i])) +
+                ubs.available(ubs.peekBalance(accounts[i], quoteAssetIds[i]));
+            if (ubs.accountAt(accounts[i]).isIndexed())
             {
-                books.order(i, NULL_VALUE == orderIds[i] ?
-                    registry.peekOpen(idHashes[i]) : registry.peekOpen(orderIds[i]));
+                read += registry.peekId(idHashes[i]);
             }
         }
-        for (int i = 0; i < newIdCount; i++)
-        {
-            read += registry.peekId(newIdHashes[i]);
-        }
-        for (int i = 0; i < newOrderCount; i++)
-        {
-            accounts[i] = ubs.peekAccount(accountIds[i]);
-        }
-        books.readOrders();
-        for (int i = 0; i < newOrderCount; i++)
-        {
-            read += UBSCore.NO_ACCOUNT == accounts[i] ? 0 : ubs.accountAt(accounts[i]).accountSeq();
-        }
-        for (int i = 0; i < books.count(); i++)
-        {
-            order.at(books.order(i));
-            read += ubs.available(order.payHandle()) + ubs.accountAt(order.accountIndex()).accountSeq() +
-                registry.peekOpen(order.idHash());
-        }
-        for (int i = 0; i < newOrderCount; i++)
-        {
-            read += UBSCore.NO_ACCOUNT == accounts[i] ? 0 : ubs.available(ubs.balance(accounts[i], payAssetIds[i]));
-        }
         sum += read;
-        newIdCount = 0;
         newOrderCount = 0;
-        books.readLevels();
+        books.read();
     }
 }

@@ -3,11 +3,9 @@ package io.lockstep.core;
 import io.lockstep.core.book.BookSide;
 import io.lockstep.core.book.Books;
 import io.lockstep.core.book.Order;
-import io.lockstep.core.book.OrderBook;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.book.WaitingOrders;
 import io.lockstep.core.instrument.Instrument;
-import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Invariants;
@@ -16,7 +14,6 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
-import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 
@@ -61,10 +58,9 @@ final class MatchingEngine
      */
     void execute(final Order taker, final long limitTicks)
     {
-        final OrderBook book = books.book(taker.instrumentId());
-        final BookSide opposite = book.opposite(taker.side());
+        final BookSide opposite = books.opposite(taker);
         final CloseReason stop = opposite.isReachedBy(limitTicks) ?
-            match(taker, limitTicks, book, opposite) : CloseReason.NONE;
+            match(taker, limitTicks, opposite) : CloseReason.NONE;
         if (0 == taker.leavesLots() && taker.cumLots() > 0)
         {
             if (0 == taker.heldAmount())
@@ -85,7 +81,7 @@ final class MatchingEngine
             }
             end(taker, isDone ? OrderStatus.FILLED : OrderStatus.EXPIRED, stop);
         }
-        else if (isResting(taker))
+        else if (taker.mayRest())
         {
             rest(taker);
         }
@@ -95,12 +91,6 @@ final class MatchingEngine
         }
     }
 
-    private static boolean isResting(final Order order)
-    {
-        final TimeInForce timeInForce = order.timeInForce();
-        return order.hasLimit() && (TimeInForce.GTC == timeInForce || TimeInForce.GTD == timeInForce);
-    }
-
     private static CloseReason remainderReason(final Order taker, final BookSide opposite)
     {
         return taker.hasLimit() ? CloseReason.IOC_REMAINDER :
@@ -108,11 +98,9 @@ final class MatchingEngine
     }
 
     /** Trades with the other side. Returns the reason why the order must end, or NONE. */
-    private CloseReason match(
-        final Order taker, final long limitTicks, final OrderBook book, final BookSide opposite)
+    private CloseReason match(final Order taker, final long limitTicks, final BookSide opposite)
     {
         final Instrument instrument = taker.instrument();
-        final SelfTradePrevention selfTradePrevention = taker.selfTradePrevention();
         final int owner = taker.accountIndex();
         while ((taker.leavesLots() > 0 || taker.isByQuote()) && opposite.isReachedBy(limitTicks))
         {
@@ -123,16 +111,16 @@ final class MatchingEngine
                 return CloseReason.BUDGET_SPENT;
             }
             maker.at(opposite.firstOrder());
-            if (maker.accountIndex() == owner && SelfTradePrevention.NONE != selfTradePrevention)
+            if (maker.accountIndex() == owner && SelfTradePrevention.NONE != taker.selfTradePrevention())
             {
-                if (endsBySelfTrade(taker, book))
+                if (endsBySelfTrade(taker))
                 {
                     return CloseReason.SELF_TRADE;
                 }
                 continue;
             }
 
-            fill(taker, Math.min(wantedLots, maker.shownLots()), priceTicks, instrument, book);
+            fill(taker, Math.min(wantedLots, maker.shownLots()), priceTicks, instrument);
             if (taker.isByQuote() && 0 == taker.leavesLots())
             {
                 return CloseReason.NONE;
@@ -158,11 +146,10 @@ final class MatchingEngine
         return (taker.quoteQuantity() - taker.cumQuoteAmount()) / lotPrice;
     }
 
-    private void fill(
-        final Order taker, final long lots, final long priceTicks, final Instrument instrument, final OrderBook book)
+    private void fill(final Order taker, final long lots, final long priceTicks, final Instrument instrument)
     {
         final Trade trade = settlement.settle(taker, maker, lots, priceTicks, false);
-        book.fill(maker, lots);
+        books.fill(maker, lots);
         taker.leavesLots(taker.isByQuote() ?
             affordableLots(taker, priceTicks * instrument.quotePerTickLot()) : taker.leavesLots() - lots);
         instrument.onTrade(priceTicks);
@@ -178,43 +165,43 @@ final class MatchingEngine
     }
 
     /** Applies the taker's self-trade prevention. Returns whether the taker ends. */
-    private boolean endsBySelfTrade(final Order taker, final OrderBook book)
+    private boolean endsBySelfTrade(final Order taker)
     {
         switch (taker.selfTradePrevention())
         {
             case EXPIRE_MAKER:
-                expireMaker(book);
+                expireMaker();
                 return false;
 
             case EXPIRE_BOTH:
-                expireMaker(book);
+                expireMaker();
                 return true;
 
             case DECREMENT:
-                return endsByDecrement(taker, book);
+                return endsByDecrement(taker);
 
             default:
                 return true;
         }
     }
 
-    private void expireMaker(final OrderBook book)
+    private void expireMaker()
     {
-        book.remove(maker);
+        books.remove(maker);
         end(maker, OrderStatus.EXPIRED, CloseReason.SELF_TRADE);
     }
 
-    private boolean endsByDecrement(final Order taker, final OrderBook book)
+    private boolean endsByDecrement(final Order taker)
     {
         final long lots = Math.min(taker.leavesLots(), maker.shownLots());
         if (maker.leavesLots() == lots)
         {
-            expireMaker(book);
+            expireMaker();
         }
         else
         {
             final long releasedAmount = heldFor(maker, lots);
-            book.reduceShown(maker, lots, releasedAmount);
+            books.reduceShown(maker, lots, releasedAmount);
             tellReduced(maker, lots, releasedAmount, CloseReason.SELF_TRADE);
             if (maker.isInList())
             {
@@ -240,7 +227,7 @@ final class MatchingEngine
     void amend(final Order order, final long lots)
     {
         final long releasedAmount = heldFor(order, lots);
-        books.book(order.instrumentId()).reduce(order, lots, releasedAmount);
+        books.reduce(order, lots, releasedAmount);
         tellReduced(order, lots, releasedAmount, CloseReason.USER_REQUEST);
     }
 
@@ -249,7 +236,7 @@ final class MatchingEngine
     {
         ubs.release(order.payHandle(), releasedAmount, leg);
         events.onOrderReduced(
-            order, ubs.accountAt(order.accountIndex()).nextAccountSeq(), reason, lots,
+            order, order.owner().nextAccountSeq(), reason, lots,
             ubs.assetId(order.payHandle()), releasedAmount, leg);
     }
 
@@ -263,13 +250,12 @@ final class MatchingEngine
      */
     void cross(final Order bid, final Order ask, final long lots, final long priceTicks)
     {
-        final OrderBook book = books.book(bid.instrumentId());
         final boolean isBidLater = bid.orderId() > ask.orderId();
         final Order later = isBidLater ? bid : ask;
         final Order earlier = isBidLater ? ask : bid;
         final Trade trade = settlement.settle(later, earlier, lots, priceTicks, true);
-        book.fillInPlace(bid, lots);
-        book.fillInPlace(ask, lots);
+        books.fillInPlace(bid, lots);
+        books.fillInPlace(ask, lots);
         bid.instrument().onTrade(priceTicks);
         events.onTrade(trade);
         if (bid.isInList())
@@ -293,7 +279,7 @@ final class MatchingEngine
     /** Adds an order to its book, behind all others at its price. */
     void rest(final Order order)
     {
-        books.book(order.instrumentId()).add(order);
+        books.add(order);
         list(order);
     }
 
@@ -321,7 +307,7 @@ final class MatchingEngine
     private void list(final Order order)
     {
         state.orders.list(order);
-        if (TimeInForce.GTD == order.timeInForce())
+        if (order.isGoodTillDate())
         {
             books.expiry().add(order);
         }
@@ -342,7 +328,7 @@ final class MatchingEngine
         }
         else
         {
-            books.book(order.instrumentId()).remove(order);
+            books.remove(order);
         }
     }
 
@@ -367,7 +353,7 @@ final class MatchingEngine
             leg.clear();
         }
         events.onOrderClosed(
-            order, ubs.accountAt(order.accountIndex()).nextAccountSeq(), status, reason,
+            order, order.owner().nextAccountSeq(), status, reason,
             ubs.assetId(order.payHandle()), releasedAmount, leg);
         final long orderId = order.orderId();
         final boolean endsOthers = order.isInList() && CloseReason.ORDER_LIST != reason;
@@ -390,7 +376,7 @@ final class MatchingEngine
     /** Moves an order to the ended ones. Its record stays until the caller discards it. */
     void remember(final Order order, final OrderStatus status, final CloseReason reason)
     {
-        if (TimeInForce.GTD == order.timeInForce())
+        if (order.isGoodTillDate())
         {
             books.expiry().remove(order);
         }
@@ -439,8 +425,7 @@ final class MatchingEngine
     private void trigger(final Order order, final Instrument instrument)
     {
         takeOut(order);
-        final Account account = ubs.accountAt(order.accountIndex());
-        if (AccountStatus.ACTIVE != account.status())
+        if (!order.owner().isActive())
         {
             end(order, OrderStatus.EXPIRED, CloseReason.ACCOUNT_STATUS);
             return;
@@ -450,7 +435,7 @@ final class MatchingEngine
         {
             contingencies.onTriggered(order);
         }
-        events.onOrderTriggered(order, account.nextAccountSeq(), instrument.lastTradePriceTicks());
+        events.onOrderTriggered(order, order.owner().nextAccountSeq(), instrument.lastTradePriceTicks());
         final long limitTicks =
             order.hasLimit() ? order.priceTicks() : OrderRules.edgeTicks(instrument, order.side());
         if (limitTicks < instrument.lowestBandTicks() || limitTicks > instrument.highestBandTicks())
@@ -476,9 +461,7 @@ final class MatchingEngine
         planned.limitTicks = limitTicks;
         planned.quantityLots = order.quantityLots();
         planned.quoteQuantity = order.quoteQuantity();
-        // The order itself is open too, so 2 means that its owner has another one.
-        planner.plan(planned, state.orders.hasOpen(
-            ubs.accountAt(order.accountIndex()), instrument.instrumentId(), 2));
+        planner.plan(planned, true);
         return planner.lots() == order.quantityLots();
     }
 }

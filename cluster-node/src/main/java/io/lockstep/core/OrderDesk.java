@@ -3,7 +3,6 @@ package io.lockstep.core;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Instrument;
-import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
@@ -117,8 +116,7 @@ final class OrderDesk
     /** The owner's order that already has this client order id, or null. */
     Order findKnown(final PlaceOrder command, final OrderDraft draft)
     {
-        draft.idHash = state.orders.idHash(command.accountId, command.clientOrderId);
-        return state.orders.find(ubs.accountAt(draft.accountIndex), command.clientOrderId, draft.idHash);
+        return state.orders.find(ubs.accountAt(draft.accountIndex), command.clientOrderId);
     }
 
     /**
@@ -154,7 +152,7 @@ final class OrderDesk
         {
             return RejectCode.STALE_REQUEST;
         }
-        if (AccountStatus.ACTIVE != account.status())
+        if (!account.isActive())
         {
             return RejectCode.ACCOUNT_NOT_ACTIVE;
         }
@@ -210,20 +208,20 @@ final class OrderDesk
         }
         else
         {
-            arrive(draft.instrument, draft.limitTicks);
+            arrive(order, draft.instrument, draft.limitTicks);
         }
     }
 
     /** Trades an order that is in no book. During PRE_OPEN it only rests. */
-    private void arrive(final Instrument instrument, final long limitTicks)
+    private void arrive(final Order arriving, final Instrument instrument, final long limitTicks)
     {
         if (InstrumentStatus.PRE_OPEN == instrument.status())
         {
-            engine.rest(order);
+            engine.rest(arriving);
         }
         else
         {
-            engine.execute(order, limitTicks);
+            engine.execute(arriving, limitTicks);
             engine.triggerReached(instrument);
         }
     }
@@ -321,11 +319,10 @@ final class OrderDesk
         {
             ubs.rehold(target.payHandle(), target.heldAmount(), target.heldAmount() + addedAmount, leg);
         }
-        order.at(target.place()).onMove(priceTicks, addedAmount, command.requestTimeNs);
+        target.onMove(priceTicks, addedAmount, command.requestTimeNs);
         events.onOrderMoved(
-            order, ubs.accountAt(order.accountIndex()).nextAccountSeq(), instrument.payAssetId(order.side()),
-            addedAmount, leg);
-        arrive(instrument, priceTicks);
+            target, target.owner().nextAccountSeq(), instrument.payAssetId(target.side()), addedAmount, leg);
+        arrive(target, instrument, priceTicks);
         return outcome;
     }
 
@@ -337,11 +334,11 @@ final class OrderDesk
         {
             return RejectCode.STALE_REQUEST;
         }
-        if (AccountStatus.ACTIVE != ubs.accountAt(target.accountIndex()).status())
+        if (!target.owner().isActive())
         {
             return RejectCode.ACCOUNT_NOT_ACTIVE;
         }
-        final boolean isMaker = OrderType.LIMIT_MAKER == target.orderType();
+        final boolean isMaker = target.isMakerOnly();
         final InstrumentStatus status = instrument.status();
         if (InstrumentStatus.TRADING != status &&
             (isMaker ? InstrumentStatus.POST_ONLY : InstrumentStatus.PRE_OPEN) != status)
@@ -359,12 +356,12 @@ final class OrderDesk
         {
             return code;
         }
-        if (isMaker &&
-            state.books.book(instrument.instrumentId()).opposite(target.side()).isReachedBy(priceTicks))
+        if (isMaker && state.books.opposite(target).isReachedBy(priceTicks))
         {
             return RejectCode.WOULD_TAKE_LIQUIDITY;
         }
-        return ubs.available(target.payHandle()) < addedAmount ? RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
+        return 0 != addedAmount && ubs.available(target.payHandle()) < addedAmount ?
+            RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
     }
 
     /** Reduces an order, which keeps its priority. It may get another client order id. */
@@ -421,9 +418,7 @@ final class OrderDesk
         {
             return RejectCode.INVALID_REQUEST_ID;
         }
-        final Order known = state.orders.find(
-            ubs.accountAt(target.accountIndex()), command.newClientOrderId,
-            state.orders.idHash(target.accountId(), command.newClientOrderId));
+        final Order known = state.orders.find(target.owner(), command.newClientOrderId);
         if (null != known && !known.closeReason().isCancelByOwner())
         {
             return RejectCode.DUPLICATE_CLIENT_ORDER_ID;
@@ -435,9 +430,9 @@ final class OrderDesk
     private void rename(final RequestId newId)
     {
         // Nobody finds the order by its old id, so a late copy of the command that placed it must be refused as stale.
-        ubs.accountAt(target.accountIndex()).onOrderForgotten(target.requestTimeNs());
+        target.owner().onOrderForgotten(target.requestTimeNs());
         oldId.set(target.clientOrderId());
-        state.orders.rename(target, newId, state.orders.idHash(target.accountId(), newId));
+        state.orders.rename(target, newId);
         events.onOrderRenamed(target, oldId);
     }
 
@@ -486,16 +481,15 @@ final class OrderDesk
     /** Sets {@link #target} to the open order that a command names. Returns false when there is none. */
     private boolean findOpen(final OrderReference named)
     {
-        final int open = NULL_VALUE != named.orderId ? state.orders.open(named.orderId) : openById(named);
+        final int open = NULL_VALUE != named.orderId ? state.orders.open(named.orderId) : openByClientId(named);
         return Order.NONE != open && target.at(open).instrumentId() == named.instrumentId &&
             target.accountId() == named.accountId;
     }
 
-    private int openById(final OrderReference named)
+    private int openByClientId(final OrderReference named)
     {
-        final int accountIndex = ubs.accountIndex(named.accountId);
-        return UBSCore.NO_ACCOUNT == accountIndex ? Order.NONE : state.orders.open(
-            accountIndex, named.clientOrderId, state.orders.idHash(named.accountId, named.clientOrderId));
+        final Account account = ubs.account(named.accountId);
+        return null == account ? Order.NONE : state.orders.open(account, named.clientOrderId);
     }
 
     /** The reason why {@link #findOpen} found nothing. An ended order is put into the outcome. */
@@ -523,8 +517,7 @@ final class OrderDesk
             return RejectCode.UNKNOWN_INSTRUMENT;
         }
         final Order found = isById ? state.orders.find(accountIndex, named.orderId) :
-            state.orders.find(ubs.accountAt(accountIndex), named.clientOrderId,
-                state.orders.idHash(named.accountId, named.clientOrderId));
+            state.orders.find(ubs.accountAt(accountIndex), named.clientOrderId);
         if (null == found || found.instrumentId() != named.instrumentId)
         {
             return RejectCode.UNKNOWN_ORDER;

@@ -1,7 +1,6 @@
 package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
-import io.lockstep.core.book.OrderBook;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
@@ -135,7 +134,7 @@ final class OrderRules
             return code;
         }
         if (OrderType.LIMIT_MAKER == draft.orderType &&
-            state.books.book(instrument.instrumentId()).opposite(draft.side).isReachedBy(draft.limitTicks))
+            state.books.opposite(instrument.instrumentId(), draft.side).isReachedBy(draft.limitTicks))
         {
             return RejectCode.WOULD_TAKE_LIQUIDITY;
         }
@@ -329,8 +328,7 @@ final class OrderRules
         {
             return true;
         }
-        planner.plan(draft, state.orders.hasOpen(
-            ubs.accountAt(draft.accountIndex), draft.instrument.instrumentId(), 1));
+        planner.plan(draft, false);
         isUnfillable = isAllOrNothing && (planner.lots() != draft.quantityLots || (isCapped &&
             (Side.BUY == draft.side ? planner.quoteAmount() > draft.quoteQuantity :
                 planner.quoteAmount() < draft.quoteQuantity)));
@@ -357,8 +355,7 @@ final class OrderRules
     {
         if (OrderType.LIMIT_MAKER == draft.orderType)
         {
-            final OrderBook book = state.books.book(draft.instrument.instrumentId());
-            return book.opposite(draft.side).isReachedBy(draft.limitTicks) ?
+            return state.books.opposite(draft.instrument.instrumentId(), draft.side).isReachedBy(draft.limitTicks) ?
                 RejectCode.WOULD_TAKE_LIQUIDITY : RejectCode.NONE;
         }
         final long lastTicks = draft.instrument.lastTradePriceTicks();

@@ -1,8 +1,8 @@
 package io.lockstep.core;
 
 import io.lockstep.core.book.BookSide;
+import io.lockstep.core.book.ExpiryQueue;
 import io.lockstep.core.book.Order;
-import io.lockstep.core.book.OrderBook;
 import io.lockstep.core.book.WaitingOrders;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
@@ -26,6 +26,7 @@ final class OrderSweep
     private final MatchingEngine engine;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
+    private final ExpiryQueue expiry;
     private final Order order;
     private final Order following;
 
@@ -39,6 +40,7 @@ final class OrderSweep
         this.engine = engine;
         this.events = events;
         this.outcome = outcome;
+        expiry = state.books.expiry();
         order = state.memory.newView();
         following = state.memory.newView();
     }
@@ -117,11 +119,10 @@ final class OrderSweep
      */
     int cancelAll(final int instrumentId)
     {
-        final OrderBook book = state.books.book(instrumentId);
         final WaitingOrders waiting = state.books.waiting(instrumentId);
         final int openBefore = state.orders.openCount();
-        cancelAll(book.side(Side.BUY));
-        cancelAll(book.side(Side.SELL));
+        cancelAll(state.books.side(instrumentId, Side.BUY));
+        cancelAll(state.books.side(instrumentId, Side.SELL));
         for (int first = waiting.first(); Order.NONE != first; first = waiting.first())
         {
             engine.cancel(order.at(first), OrderStatus.CANCELED, CloseReason.INSTRUMENT_STATUS);
@@ -203,6 +204,6 @@ final class OrderSweep
 
     private int firstDue()
     {
-        return state.books.expiry().firstDue(state.nowNs);
+        return expiry.firstDue(state.nowNs);
     }
 }

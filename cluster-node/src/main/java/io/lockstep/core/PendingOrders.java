@@ -3,7 +3,6 @@ package io.lockstep.core;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.order.OrderLists;
-import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderStatus;
@@ -66,7 +65,7 @@ final class PendingOrders
 
     private CloseReason check(final OrderDraft draft)
     {
-        if (AccountStatus.ACTIVE != ubs.accountAt(order.accountIndex()).status())
+        if (!order.owner().isActive())
         {
             return CloseReason.ACCOUNT_STATUS;
         }

@@ -17,8 +17,6 @@ final class Settlement
     private final ExchangeState state;
     private final UBSCore ubs;
     private final FeeTable fees;
-    private final Account buyerAccount;
-    private final Account sellerAccount;
     private final Trade trade = new Trade();
 
     Settlement(final ExchangeState state)
@@ -26,8 +24,6 @@ final class Settlement
         this.state = state;
         ubs = state.ubs;
         fees = state.referenceData.fees();
-        buyerAccount = ubs.newView();
-        sellerAccount = ubs.newView();
     }
 
     /**
@@ -49,8 +45,8 @@ final class Settlement
         final long quoteAmount = priceTicks * lotAmount;
         final long baseAmount = lots * instrument.basePerLot();
         final long buyerRefund = refund(buyer, lots, priceTicks, lotAmount, quoteAmount);
-        buyerAccount.at(buyer.accountIndex());
-        sellerAccount.at(seller.accountIndex());
+        final Account buyerAccount = buyer.owner();
+        final Account sellerAccount = seller.owner();
         final int buyerFeePpm = feePpm(instrument, buyerAccount, isTakerBuyer && !isAuction);
         final int sellerFeePpm = feePpm(instrument, sellerAccount, !isTakerBuyer && !isAuction);
         final long buyerFee = fee(baseAmount, buyerFeePpm, instrument.revenueBaseHandle());

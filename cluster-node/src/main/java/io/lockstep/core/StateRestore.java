@@ -68,9 +68,7 @@ public final class StateRestore
         state.nextTradeId = nextTradeId;
     }
 
-    /**
-     * @param featureLevel of a snapshot that names one.
-     */
+    /** @param featureLevel of a snapshot that names one. */
     public void featureLevel(final int featureLevel)
     {
         state.featureLevel = featureLevel;
@@ -153,7 +151,6 @@ public final class StateRestore
         Invariants.require(UBSCore.NO_ACCOUNT != draft.accountIndex && null != draft.instrument,
             "restored order has an account and an instrument");
         draft.clientOrderId.set(clientOrderId);
-        draft.idHash = state.orders.idHash(accountId, clientOrderId);
         draft.trailingBps = trailingBps;
         trailingBps = 0;
         return draft;
@@ -234,7 +231,7 @@ public final class StateRestore
         }
         else
         {
-            state.books.book(order.instrumentId()).restore(order);
+            state.books.restore(order);
         }
         if (TimeInForce.GTD == order.timeInForce())
         {

@@ -2,7 +2,6 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.BookSide;
 import io.lockstep.core.book.Order;
-import io.lockstep.core.book.OrderBook;
 import io.lockstep.core.book.WaitingOrders;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.FeeTable;
@@ -67,10 +66,9 @@ final class StateWalk
         {
             if (null != referenceData.instrument(instrumentId))
             {
-                final OrderBook book = state.books.book(instrumentId);
                 final WaitingOrders waiting = state.books.waiting(instrumentId);
-                showOrders(book.side(Side.BUY), visitor);
-                showOrders(book.side(Side.SELL), visitor);
+                showOrders(state.books.side(instrumentId, Side.BUY), visitor);
+                showOrders(state.books.side(instrumentId, Side.SELL), visitor);
                 showOrders(waiting.rising(), visitor);
                 showOrders(waiting.falling(), visitor);
                 showFollowers(waiting, Side.BUY, visitor);

@@ -30,161 +30,121 @@ public final class Trade
     Side takerSide;
     boolean isAuction;
 
-    /**
-     * @return id assigned by the core.
-     */
+    /** @return id assigned by the core. */
     public long tradeId()
     {
         return tradeId;
     }
 
-    /**
-     * @return the maker's price; in an auction the price at which the book uncrossed.
-     */
+    /** @return the maker's price; in an auction the price at which the book uncrossed. */
     public long priceTicks()
     {
         return priceTicks;
     }
 
-    /**
-     * @return quantity.
-     */
+    /** @return quantity. */
     public long lots()
     {
         return lots;
     }
 
-    /**
-     * @return price × quantity in minor units of the quote asset.
-     */
+    /** @return price × quantity in minor units of the quote asset. */
     public long quoteAmount()
     {
         return quoteAmount;
     }
 
-    /**
-     * @return quantity in minor units of the base asset.
-     */
+    /** @return quantity in minor units of the base asset. */
     public long baseAmount()
     {
         return baseAmount;
     }
 
-    /**
-     * @return fee in the base asset; negative is a rebate.
-     */
+    /** @return fee in the base asset; negative is a rebate. */
     public long buyerFee()
     {
         return buyerFee;
     }
 
-    /**
-     * @return fee in the quote asset; negative is a rebate.
-     */
+    /** @return fee in the quote asset; negative is a rebate. */
     public long sellerFee()
     {
         return sellerFee;
     }
 
-    /**
-     * @return amount that the buyer held for this fill but did not need.
-     */
+    /** @return amount that the buyer held for this fill but did not need. */
     public long buyerRefund()
     {
         return buyerRefund;
     }
 
-    /**
-     * @return the buyer's report sequence.
-     */
+    /** @return the buyer's report sequence. */
     public long buyerAccountSeq()
     {
         return buyerAccountSeq;
     }
 
-    /**
-     * @return the seller's report sequence.
-     */
+    /** @return the seller's report sequence. */
     public long sellerAccountSeq()
     {
         return sellerAccountSeq;
     }
 
-    /**
-     * @return the buy order.
-     */
+    /** @return the buy order. */
     public Order buyer()
     {
         return buyer;
     }
 
-    /**
-     * @return the sell order.
-     */
+    /** @return the sell order. */
     public Order seller()
     {
         return seller;
     }
 
-    /**
-     * @return side of the incoming order; in an auction the side of the later order.
-     */
+    /** @return side of the incoming order; in an auction the side of the later order. */
     public Side takerSide()
     {
         return takerSide;
     }
 
-    /**
-     * @return the buyer's quote balance after the fill.
-     */
+    /** @return the buyer's quote balance after the fill. */
     public BalanceLeg buyerQuote()
     {
         return buyerQuote;
     }
 
-    /**
-     * @return the buyer's base balance after the fill.
-     */
+    /** @return the buyer's base balance after the fill. */
     public BalanceLeg buyerBase()
     {
         return buyerBase;
     }
 
-    /**
-     * @return the seller's base balance after the fill.
-     */
+    /** @return the seller's base balance after the fill. */
     public BalanceLeg sellerBase()
     {
         return sellerBase;
     }
 
-    /**
-     * @return the seller's quote balance after the fill.
-     */
+    /** @return the seller's quote balance after the fill. */
     public BalanceLeg sellerQuote()
     {
         return sellerQuote;
     }
 
-    /**
-     * @return revenue's base balance after the fill; no leg when the buyer paid no fee.
-     */
+    /** @return revenue's base balance after the fill; no leg when the buyer paid no fee. */
     public BalanceLeg revenueBase()
     {
         return revenueBase;
     }
 
-    /**
-     * @return revenue's quote balance after the fill; no leg when the seller paid no fee.
-     */
+    /** @return revenue's quote balance after the fill; no leg when the seller paid no fee. */
     public BalanceLeg revenueQuote()
     {
         return revenueQuote;
     }
 
-    /**
-     * @return whether it is part of an auction. Both sides then pay the maker rate.
-     */
+    /** @return whether it is part of an auction. Both sides then pay the maker rate. */
     public boolean isAuction()
     {
         return isAuction;

@@ -38,6 +38,8 @@ final class TransferLog
     private int capacity = INITIAL_CAPACITY;
     private long head;
     private long tail;
+    /** Time of the oldest record, so that a command need not look it up. */
+    private long oldestTimeNs = Long.MAX_VALUE;
 
     TransferLog(final int maxSize)
     {
@@ -56,11 +58,12 @@ final class TransferLog
 
     void expire(final long nowNs)
     {
-        while (head < tail && longAt(head, APPLIED_TIME_NS) < nowNs - ExchangeLimits.TRANSFER_MEMORY_NS)
+        while (oldestTimeNs < nowNs - ExchangeLimits.TRANSFER_MEMORY_NS)
         {
             copyId(0, scratchId);
             byTransferId.remove(scratchId.hash(longAt(head, ACCOUNT_ID)), reference(head));
             head++;
+            oldestTimeNs = head < tail ? longAt(head, APPLIED_TIME_NS) : Long.MAX_VALUE;
         }
     }
 
@@ -119,6 +122,7 @@ final class TransferLog
         ring[at + ID_WORD_4_AND_KIND] = (long)kind << 32 | transferId.word4() & 0xFFFF_FFFFL;
         byTransferId.add(transferId.hash(accountId), reference(tail));
         tail++;
+        oldestTimeNs = longAt(head, APPLIED_TIME_NS);
     }
 
     long accountId(final int place)

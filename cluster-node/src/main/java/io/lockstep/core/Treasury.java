@@ -33,9 +33,7 @@ final class Treasury
         this.outcome = outcome;
     }
 
-    /**
-     * @param reason kind of the command: DEPOSIT, WITHDRAWAL, WITHDRAWAL_HOLD, TRANSFER_OUT or ADJUSTMENT.
-     */
+    /** @param reason kind of the command: DEPOSIT, WITHDRAWAL, WITHDRAWAL_HOLD, TRANSFER_OUT or ADJUSTMENT. */
     CommandOutcome move(final MoneyCommand command, final BalanceReason reason)
     {
         final int accountIndex = ubs.accountIndex(command.accountId);

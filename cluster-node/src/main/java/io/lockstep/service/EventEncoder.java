@@ -97,7 +97,7 @@ final class EventEncoder implements ExchangeEvents
     private int openInBuffer(final int templateId, final int blockLength)
     {
         events.open(templateId, blockLength);
-        return events.bodyOffset();
+        return EventPublisher.BODY_OFFSET;
     }
 
     @Override
@@ -354,7 +354,7 @@ final class EventEncoder implements ExchangeEvents
         putLong(body + OrderClosedEncoder.holdAssetIdEncodingOffset(),
             join(holdAsset, order.instrument().instrumentId()));
         EventWords.put(body + OrderClosedEncoder.sideEncodingOffset(),
-            order.side().code() | status.code() << 8 | reason.code() << 16, order.clientOrderId());
+            order.sideCode() | status.code() << 8 | reason.code() << 16, order.clientOrderId());
     }
 
     @Override

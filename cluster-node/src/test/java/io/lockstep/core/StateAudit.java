@@ -112,10 +112,14 @@ public final class StateAudit implements StateVisitor
         counts.forEach((key, count) -> checkCount(account.at((int)(key >>> 32)), key.intValue(), count.intValue()));
     }
 
+    /** Asking would index the account, and the commands after an audit would never meet one that is not. */
     private void checkCount(final Account account, final int instrumentId, final int count)
     {
-        assertTrue(machine.state().orders.hasOpen(account, instrumentId, count), "an owner's orders are counted");
-        assertFalse(machine.state().orders.hasOpen(account, instrumentId, count + 1), "and no others");
+        if (account.isIndexed())
+        {
+            assertTrue(machine.state().orders.hasOpen(account, instrumentId, count), "an owner's orders are counted");
+            assertFalse(machine.state().orders.hasOpen(account, instrumentId, count + 1), "and no others");
+        }
     }
 
     @Override
@@ -130,8 +134,8 @@ public final class StateAudit implements StateVisitor
     {
         assertTrue(instrument.lowestBandTicks() <= instrument.highestBandTicks(), "band is not empty");
         final int instrumentId = instrument.instrumentId();
-        final BookSide bids = machine.state().books.book(instrumentId).side(Side.BUY);
-        final BookSide asks = machine.state().books.book(instrumentId).side(Side.SELL);
+        final BookSide bids = machine.state().books.side(instrumentId, Side.BUY);
+        final BookSide asks = machine.state().books.side(instrumentId, Side.SELL);
         assertTrue(InstrumentStatus.PRE_OPEN == instrument.status() || bids.isEmpty() || asks.isEmpty() ||
             bids.bestTicks() < asks.bestTicks(), "book is not crossed");
         assertTrue(InstrumentStatus.TRADING != instrument.status() || !instrument.isStopReached(),
@@ -145,11 +149,9 @@ public final class StateAudit implements StateVisitor
     private void checkLevels(final BookSide side)
     {
         final Order order = machine.state().memory.newView();
-        int levels = 0;
         long lastTicks = 0;
         for (long ticks = side.lowestTicks(); BookSide.NONE != ticks; ticks = side.higherTicks(ticks))
         {
-            levels++;
             assertTrue(ticks > lastTicks, "levels are by rising price");
             lastTicks = ticks;
             final int level = side.level(ticks);
@@ -160,14 +162,13 @@ public final class StateAudit implements StateVisitor
                 order.at(next);
                 lots += order.leavesLots();
                 orders++;
+                assertEquals(level, order.level(), "an order knows its level");
                 assertEquals(ticks, order.isWaiting() ? order.stopPriceTicks() : order.priceTicks(),
                     "an order is in the level of its price");
             }
             assertEquals(lots, side.volumeLots(level), "a level's volume is what its orders leave");
-            assertEquals(orders, side.orderCount(level), "a level counts its orders");
             assertTrue(orders > 0, "no level is empty");
         }
-        assertEquals(levels, side.levelCount(), "a side counts its levels");
     }
 
     @Override

@@ -33,7 +33,7 @@ class MemoryNeedTest
     private static final int ACCOUNTS = 4_000_000 / 32;
     private static final int INSTRUMENTS = ORDERS / ACCOUNTS;
     /** So far apart no two orders share a page of price levels. */
-    private static final long PRICE_STEP = 16;
+    private static final long PRICE_STEP = 32;
     private static final long GIGABYTE = 1L << 30;
     private static final long SETTLED_BYTES = 100_000;
     /** What a JVM with -Xmx1g and the serial collector says that it has. */

@@ -1,23 +1,17 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.ubs.Account;
-import io.lockstep.core.ubs.UBSCore;
 
 /**
  * Lists the open orders of each account by order id. The links of a list are fields of the orders' records.
  */
 public final class AccountOrders
 {
-    private final UBSCore ubs;
     private final Order neighbour;
 
-    /**
-     * @param ubs    accounts.
-     * @param memory records of orders.
-     */
-    public AccountOrders(final UBSCore ubs, final BookMemory memory)
+    /** @param memory records of orders. */
+    public AccountOrders(final BookMemory memory)
     {
-        this.ubs = ubs;
         neighbour = memory.newView();
     }
 
@@ -28,7 +22,7 @@ public final class AccountOrders
      */
     public void append(final Order order)
     {
-        final Account account = ubs.accountAt(order.accountIndex());
+        final Account account = order.owner();
         final int last = account.lastOrder();
         order.previousOfAccount(last);
         order.nextOfAccount(Order.NONE);
@@ -51,7 +45,7 @@ public final class AccountOrders
      */
     public void remove(final Order order)
     {
-        final Account account = ubs.accountAt(order.accountIndex());
+        final Account account = order.owner();
         final int previous = order.previousOfAccount();
         final int next = order.nextOfAccount();
         account.addOpenOrders(-1);

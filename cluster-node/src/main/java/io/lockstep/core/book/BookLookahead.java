@@ -1,6 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.types.Side;
+import io.lockstep.core.ubs.UBSCore;
 
 /**
  * Prefetches the parts of the books that the next commands will read.
@@ -16,106 +17,106 @@ import io.lockstep.core.types.Side;
  */
 public final class BookLookahead
 {
-    /** Most commands between two calls of {@link #readLevels}. */
-    public static final int MAX_COMMANDS = 16;
-
+    /** Most commands between two calls of {@link #read}. */
+    public static final int MAX_COMMANDS = 32;
     /** With fewer open orders the books stay in the cache, and prefetching costs more than it saves. */
     public static final int LEAST_ORDERS = 16_384;
 
-    private static final long NOWHERE = BookSide.NONE;
-
+    private final Books books;
+    private final UBSCore ubs;
+    private final OrdersById openById;
     private final Order view;
     private final PriceLevels levels;
-    private final int[] orders = new int[MAX_COMMANDS];
-    private final OrderBook[] books = new OrderBook[MAX_COMMANDS];
-    private final Side[] sides = new Side[MAX_COMMANDS];
-    private final long[] priceTicks = new long[MAX_COMMANDS];
-    private final int[] foundLevels = new int[2 * MAX_COMMANDS];
+
+    /** Of each command: the id of the order that it names. */
+    private final long[] orderIds = new long[MAX_COMMANDS];
+    /** One more than there are commands: the last is always 0, and stands for the order of an arrival. */
+    private final int[] orders = new int[MAX_COMMANDS + 1];
     private int count;
+    /** Commands whose orders may end. */
+    private final int[] ending = new int[MAX_COMMANDS];
+    private int endingCount;
+    /** Commands whose orders join a level, with side and price, and then that level. */
+    private final int[] joining = new int[MAX_COMMANDS];
+    private final int[] sides = new int[MAX_COMMANDS];
+    private final long[] priceTicks = new long[MAX_COMMANDS];
+    private final int[] joined = new int[MAX_COMMANDS];
+    private int joiningCount;
+    private final PricePage[] pages = new PricePage[2 * MAX_COMMANDS];
     /** Keeps the JIT compiler from removing the reads. */
     private long sum;
 
     /**
-     * @param memory records of orders and levels.
+     * @param books    to read.
+     * @param memory   records of orders and levels.
+     * @param openById finds the orders that commands name.
+     * @param ubs      balances that orders pay from.
      */
-    public BookLookahead(final BookMemory memory)
+    public BookLookahead(final Books books, final BookMemory memory, final OrdersById openById, final UBSCore ubs)
     {
+        this.books = books;
+        this.ubs = ubs;
+        this.openById = openById;
         view = memory.newView();
         levels = memory.levels();
     }
 
-    /**
-     * Announce a command that shrinks or cancels an order.
-     *
-     * @param book of the order.
-     */
-    public void onChange(final OrderBook book)
+    /** @param orderId of an open order that will shrink or end. */
+    public void onChange(final long orderId)
     {
-        add(book, null, NOWHERE);
+        ending[endingCount++] = count;
+        orderIds[count++] = orderId;
     }
 
     /**
      * Announce a command that changes the price of an order.
      *
-     * @param book       of the order.
-     * @param priceTicks new price.
+     * @param orderId      of an open order.
+     * @param instrumentId of an instrument.
+     * @param ticks        new price.
      */
-    public void onMove(final OrderBook book, final long priceTicks)
+    public void onMove(final long orderId, final int instrumentId, final long ticks)
     {
-        add(book, null, priceTicks);
+        join(count, Books.sideNumber(instrumentId, Side.BUY), ticks);
+        orderIds[count++] = orderId;
     }
 
     /**
      * Announce a command that places an order.
      *
-     * @param book       of the order.
-     * @param side       of the order.
-     * @param priceTicks of the order.
+     * @param instrumentId of an instrument.
+     * @param side         of the order.
+     * @param ticks        price of the order.
      */
-    public void onArrival(final OrderBook book, final Side side, final long priceTicks)
+    public void onArrival(final int instrumentId, final Side side, final long ticks)
     {
-        add(book, side, priceTicks);
+        join(MAX_COMMANDS, Books.sideNumber(instrumentId, side), ticks);
     }
 
-    private void add(final OrderBook book, final Side side, final long ticks)
+    private void join(final int command, final int sideNumber, final long ticks)
     {
-        orders[count] = Order.NONE;
-        books[count] = book;
-        sides[count] = side;
-        priceTicks[count] = ticks;
-        count++;
+        joining[joiningCount] = command;
+        sides[joiningCount] = sideNumber;
+        priceTicks[joiningCount] = ticks;
+        joiningCount++;
     }
 
-    /**
-     * @return number of announced commands.
-     */
-    public int count()
+    /** Prefetches for all announced commands. Each loop reads at addresses that a loop before has found. */
+    public void read()
     {
-        return count;
+        for (int i = 0; i < count; i++)
+        {
+            orders[i] = openById.peek(orderIds[i]);
+        }
+        sum += readOrders();
+        findPages();
+        sum += readNeighbours() + readOwnersLists() + readPages() + readJoinedLevels();
+        count = 0;
+        endingCount = 0;
+        joiningCount = 0;
     }
 
-    /**
-     * @param command from 0, below {@link #count}.
-     * @return the order that the command names, or 0.
-     */
-    public int order(final int command)
-    {
-        return orders[command];
-    }
-
-    /**
-     * Set the order that a command names. Call it before {@link #readOrders}.
-     *
-     * @param command from 0, below {@link #count}.
-     * @param order   place of the order, or 0.
-     */
-    public void order(final int command, final int order)
-    {
-        orders[command] = order;
-    }
-
-    /** First step: read the orders that the commands name. */
-    public void readOrders()
+    private long readOrders()
     {
         long read = 0;
         for (int i = 0; i < count; i++)
@@ -123,48 +124,75 @@ public final class BookLookahead
             view.at(orders[i]);
             read += view.orderId() + view.cumLots();
         }
-        sum += read;
+        return read;
     }
 
-    /** Other steps: read the neighbours of those orders, and the levels that orders leave or join. */
-    public void readLevels()
+    /** The pages that orders join, then those that they leave. */
+    private void findPages()
+    {
+        for (int i = 0; i < joiningCount; i++)
+        {
+            // An open order knows whether it buys or sells. The record at place 0 adds nothing.
+            final BookSide side = books.side(sides[i] | view.at(orders[joining[i]]).sideNumber() & 1);
+            pages[i] = side.peekPage(priceTicks[i]);
+            joined[i] = side.slotOf(priceTicks[i]);
+        }
+        for (int i = 0; i < count; i++)
+        {
+            view.at(orders[i]);
+            pages[joiningCount + i] =
+                Order.NONE == orders[i] ? null : books.side(view.sideNumber()).peekPage(view.priceTicks());
+        }
+    }
+
+    private long readNeighbours()
     {
         long read = 0;
         for (int i = 0; i < count; i++)
         {
             view.at(orders[i]);
-            read += levels.first(view.next()) + levels.last(view.previous());
+            read += levels.first(view.next()) + levels.first(view.previous()) + levels.first(view.level()) +
+                view.owner().accountSeq() + ubs.available(view.payHandle());
         }
-        final int levelCount = findLevels();
-        for (int i = 0; i < levelCount; i++)
-        {
-            foundLevels[i] = levels.last(foundLevels[i]);
-        }
-        for (int i = 0; i < levelCount; i++)
-        {
-            read += levels.last(foundLevels[i]);
-        }
-        sum += read;
-        count = 0;
+        return read;
     }
 
-    private int findLevels()
+    private long readOwnersLists()
     {
-        int levelCount = 0;
-        for (int i = 0; i < count; i++)
+        long read = 0;
+        for (int i = 0; i < endingCount; i++)
         {
-            Side side = sides[i];
-            if (Order.NONE != orders[i])
-            {
-                view.at(orders[i]);
-                side = view.side();
-                foundLevels[levelCount++] = books[i].side(side).peekLevel(view.priceTicks());
-            }
-            if (NOWHERE != priceTicks[i] && null != side)
-            {
-                foundLevels[levelCount++] = books[i].side(side).peekLevel(priceTicks[i]);
-            }
+            final int next = view.at(orders[ending[i]]).nextOfAccount();
+            read += view.at(view.previousOfAccount()).cumLots() + view.at(next).cumLots();
         }
-        return levelCount;
+        return read;
+    }
+
+    private long readPages()
+    {
+        for (int i = 0; i < joiningCount; i++)
+        {
+            joined[i] = null == pages[i] ? 0 : joined[i] + pages[i].levels;
+        }
+        long read = 0;
+        for (int i = joiningCount; i < joiningCount + count; i++)
+        {
+            read += null == pages[i] ? 0 : pages[i].key;
+        }
+        return read;
+    }
+
+    private long readJoinedLevels()
+    {
+        for (int i = 0; i < joiningCount; i++)
+        {
+            joined[i] = levels.last(joined[i]);
+        }
+        long read = 0;
+        for (int i = 0; i < joiningCount; i++)
+        {
+            read += levels.last(joined[i]);
+        }
+        return read;
     }
 }

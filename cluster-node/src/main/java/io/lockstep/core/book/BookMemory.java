@@ -10,14 +10,14 @@ import io.lockstep.core.ubs.UBSCore;
 /**
  * The memory of all books: records of orders and pages of price levels.
  * <p>
- * A place counts units of 32 bytes, so an int reaches 64 GiB. Place 0 means none. The record that was freed last is
+ * A place counts units of 16 bytes, so an int reaches 32 GiB. Place 0 means none. The record that was freed last is
  * used first, because it is still in the cache. All books share what is free. So they never take more than the most
  * open orders need.
  */
 public final class BookMemory
 {
-    private static final int UNIT_BITS = 5;
-    private static final int ORDER_UNITS = Order.LENGTH >> UNIT_BITS;
+    private static final int UNIT_BITS = 4;
+    static final int ORDER_UNITS = Order.LENGTH >> UNIT_BITS;
 
     static
     {
@@ -58,9 +58,7 @@ public final class BookMemory
         return (long)place << UNIT_BITS;
     }
 
-    /**
-     * @return a view of its own, for callers that read several orders at a time.
-     */
+    /** @return a view of its own, for callers that read several orders at a time. */
     public Order newView()
     {
         return new Order(memory, ubs, referenceData);
@@ -111,9 +109,7 @@ public final class BookMemory
         freePage = page;
     }
 
-    /**
-     * @return bytes that all records take, free ones included.
-     */
+    /** @return bytes that all records take, free ones included. */
     public long recordBytes()
     {
         return offset(end);
@@ -176,15 +172,14 @@ public final class BookMemory
      *
      * @param order         to change.
      * @param clientOrderId from now on.
-     * @param idHash        of its owner and that id.
      */
-    public void rename(final Order order, final RequestId clientOrderId, final int idHash)
+    public void rename(final Order order, final RequestId clientOrderId)
     {
         if (Order.NONE == order.more() && SecondRecord.isNeeded(clientOrderId))
         {
             order.addMore(takeRecord());
         }
-        order.rename(clientOrderId, idHash);
+        order.rename(clientOrderId);
     }
 
     /**

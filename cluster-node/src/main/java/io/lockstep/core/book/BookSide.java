@@ -28,7 +28,6 @@ public final class BookSide
     private PricePage lowest;
     private PricePage highest;
     private int pageCount;
-    private int levelCount;
     /** NO_LEVEL for an empty side. The best key cannot show that, because every value is a possible price. */
     private int bestLevel = NO_LEVEL;
     private long bestKey;
@@ -51,36 +50,22 @@ public final class BookSide
         return (int)key & SLOT_MASK;
     }
 
-    /**
-     * @return whether it has no order.
-     */
+    /** @return whether it has no order. */
     public boolean isEmpty()
     {
         return NO_LEVEL == bestLevel;
     }
 
-    /**
-     * @return best price, or {@link #NONE}.
-     */
+    /** @return best price, or {@link #NONE}. */
     public long bestTicks()
     {
         return isEmpty() ? NONE : bestKey ^ flip;
     }
 
-    /**
-     * @return the order that trades first. The side must not be empty.
-     */
+    /** @return the order that trades first. The side must not be empty. */
     public int firstOrder()
     {
         return levels.first(bestLevel);
-    }
-
-    /**
-     * @return number of levels.
-     */
-    public int levelCount()
-    {
-        return levelCount;
     }
 
     /**
@@ -134,9 +119,7 @@ public final class BookSide
         return (page.key << PricePage.LEVEL_BITS | slot) ^ flip;
     }
 
-    /**
-     * @return the lowest price with a level, or {@link #NONE}.
-     */
+    /** @return the lowest price with a level, or {@link #NONE}. */
     public long lowestTicks()
     {
         return 0 == flip || isEmpty() ? bestTicks() : ticks(highest, lastSlot(highest.inUse));
@@ -179,15 +162,6 @@ public final class BookSide
         return levels.volumeLots(level);
     }
 
-    /**
-     * @param level of this side.
-     * @return number of its orders.
-     */
-    public int orderCount(final int level)
-    {
-        return levels.orderCount(level);
-    }
-
     /** The page with this key, which must exist. */
     private PricePage find(final long pageKey)
     {
@@ -201,37 +175,35 @@ public final class BookSide
         return page;
     }
 
-    /** Place of the level at a price, or 0 when the cache of pages does not have it. Only prefetching may use this. */
-    int peekLevel(final long priceTicks)
+    /** The page that the cache has where that of a price would be, or null. This reads no page. */
+    PricePage peekPage(final long priceTicks)
     {
-        final long key = priceTicks ^ flip;
-        final PricePage page = finder[(int)pageKey(key) & finder.length - 1];
-        return null == page || page.key != pageKey(key) ? 0 : page.levels + slot(key);
+        return finder[(int)pageKey(priceTicks ^ flip) & finder.length - 1];
+    }
+
+    /** Where in its page the level of a price is. */
+    int slotOf(final long priceTicks)
+    {
+        return slot(priceTicks ^ flip);
     }
 
     void add(final Order order, final long priceTicks)
     {
         final long key = priceTicks ^ flip;
-        int level = bestLevel;
-        if (key != bestKey || isEmpty())
+        final PricePage page = openPage(pageKey(key));
+        final int level = page.levels + slot(key);
+        page.inUse |= 1 << slot(key);
+        if (key < bestKey || isEmpty())
         {
-            final PricePage page = openPage(pageKey(key));
-            level = page.levels + slot(key);
-            levelCount += (page.inUse >>> slot(key) & 1) ^ 1;
-            page.inUse |= 1 << slot(key);
-            if (key < bestKey || isEmpty())
-            {
-                bestKey = key;
-                bestLevel = level;
-            }
+            bestKey = key;
+            bestLevel = level;
         }
         levels.append(level, order);
     }
 
     void remove(final Order order, final long priceTicks)
     {
-        final int level = level(priceTicks);
-        if (levels.remove(level, order))
+        if (levels.remove(order))
         {
             closeLevel(priceTicks ^ flip);
         }
@@ -241,7 +213,6 @@ public final class BookSide
     {
         final PricePage page = find(pageKey(key));
         page.inUse &= ~(1 << slot(key));
-        levelCount--;
         if (key == bestKey)
         {
             // The next best level is in the same page or, when that is empty, first in the next page.
@@ -265,14 +236,15 @@ public final class BookSide
     /** The page with this key. It is created when it does not exist. */
     private PricePage openPage(final long pageKey)
     {
-        final int at = (int)pageKey & finder.length - 1;
-        PricePage page = finder[at];
-        if (null == page || page.key != pageKey)
-        {
-            final PricePage floor = index.floor(pageKey);
-            page = null != floor && floor.key == pageKey ? floor : addPage(pageKey, floor);
-            finder[(int)pageKey & finder.length - 1] = page;
-        }
+        final PricePage page = finder[(int)pageKey & finder.length - 1];
+        return null != page && page.key == pageKey ? page : searchOrAddPage(pageKey);
+    }
+
+    private PricePage searchOrAddPage(final long pageKey)
+    {
+        final PricePage floor = index.floor(pageKey);
+        final PricePage page = null != floor && floor.key == pageKey ? floor : addPage(pageKey, floor);
+        finder[(int)pageKey & finder.length - 1] = page;
         return page;
     }
 
@@ -300,7 +272,7 @@ public final class BookSide
         {
             higher.lower = page;
         }
-        if (++pageCount > finder.length && pageCount <= MAX_FINDER_LENGTH)
+        if (++pageCount > finder.length / 2 && finder.length < MAX_FINDER_LENGTH)
         {
             finder = new PricePage[2 * finder.length];
         }

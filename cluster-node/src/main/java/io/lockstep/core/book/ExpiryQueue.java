@@ -15,18 +15,14 @@ public final class ExpiryQueue
     private int[] heap = new int[64];
     private int size;
 
-    /**
-     * @param memory records of orders.
-     */
+    /** @param memory records of orders. */
     public ExpiryQueue(final BookMemory memory)
     {
         order = memory.newView();
         other = memory.newView();
     }
 
-    /**
-     * @return number of orders.
-     */
+    /** @return number of orders. */
     public int size()
     {
         return size;

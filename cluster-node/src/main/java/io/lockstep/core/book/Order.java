@@ -45,7 +45,7 @@ public final class Order extends MemoryRecord
     private static final int REQUEST_TIME_NS = 48;
     /** An ended order has its status and close reason here. */
     private static final int PAY_HANDLE = 56;
-    private static final int ID_HASH = 60;
+    private static final int LEVEL = 60;
 
     private static final int CUM_LOTS = 64;
     private static final int CUM_QUOTE_AMOUNT = 72;
@@ -59,8 +59,9 @@ public final class Order extends MemoryRecord
     private static final int NEXT_OF_ACCOUNT = 120;
     private static final int PREVIOUS_OF_ACCOUNT = 124;
 
-    private static final int INSTRUMENT_MASK = (1 << 13) - 1;
-    private static final int SELL = 1 << 13;
+    /** The lowest bits are the number of its side in {@link Books}: the instrument's id, then this flag. */
+    private static final int SELL = 1;
+    private static final int BOOK_SIDE_MASK = (1 << 14) - 1;
     private static final int TYPE_SHIFT = 14;
     private static final int TIME_IN_FORCE_SHIFT = 18;
     private static final int SELF_TRADE_PREVENTION_SHIFT = 21;
@@ -73,6 +74,12 @@ public final class Order extends MemoryRecord
     private static final int IN_LIST = 1 << 30;
     /** It waits too: for the working order of its list. */
     private static final int PENDING = 1 << 31;
+
+    private static final int BUY_CODE = Side.BUY.code();
+    private static final int SELL_CODE = Side.SELL.code();
+    private static final int LIMIT_MAKER = OrderType.LIMIT_MAKER.code() << TYPE_SHIFT;
+    private static final int GTC = TimeInForce.GTC.code() << TIME_IN_FORCE_SHIFT;
+    private static final int GTD = TimeInForce.GTD.code() << TIME_IN_FORCE_SHIFT;
 
     private final RequestId clientOrderId = new RequestId();
     private final ReferenceData referenceData;
@@ -97,9 +104,7 @@ public final class Order extends MemoryRecord
         return this;
     }
 
-    /**
-     * @return place of its record.
-     */
+    /** @return place of its record. */
     public int place()
     {
         return place;
@@ -111,7 +116,7 @@ public final class Order extends MemoryRecord
         final boolean isByQuote = NULL_VALUE == draft.quantityLots;
         final boolean hasStop = NULL_VALUE != draft.stopTicks || 0 != draft.trailingBps;
         putInt(ACCOUNT_INDEX, draft.accountIndex);
-        putInt(CODES, draft.instrument.instrumentId() | (Side.SELL == draft.side ? SELL : 0) |
+        putInt(CODES, Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
             draft.orderType.code() << TYPE_SHIFT | draft.timeInForce.code() << TIME_IN_FORCE_SHIFT |
             draft.selfTradePrevention.code() << SELF_TRADE_PREVENTION_SHIFT | (isByQuote ? BY_QUOTE : 0) |
             (hasStop ? HAS_STOP | WAITING : 0) | (0 == more ? 0 : HAS_MORE));
@@ -121,7 +126,7 @@ public final class Order extends MemoryRecord
         putLong(HELD_AMOUNT, draft.holdAmount);
         putLong(REQUEST_TIME_NS, draft.requestTimeNs);
         putInt(PAY_HANDLE, draft.payHandle);
-        putInt(ID_HASH, draft.idHash);
+        putInt(LEVEL, NONE);
         putLong(CUM_LOTS, 0);
         putLong(CUM_QUOTE_AMOUNT, 0);
         putLong(FINGERPRINT, draft.fingerprint);
@@ -147,9 +152,8 @@ public final class Order extends MemoryRecord
         set(HAS_MORE, true);
     }
 
-    void rename(final RequestId id, final int idHash)
+    void rename(final RequestId id)
     {
-        putInt(ID_HASH, idHash);
         putLong(ID_WORD_0, id.word0());
         if (!is(HAS_MORE))
         {
@@ -167,17 +171,12 @@ public final class Order extends MemoryRecord
      */
     void copyTo(final Order copy, final int more)
     {
-        copy(place, copy, copy.place);
+        copyTo(copy);
         if (is(HAS_MORE))
         {
-            copy(more(), copy, more);
+            memory.copyTo(BookMemory.offset(more()), copy.memory, BookMemory.offset(more), LENGTH);
             copy.putLong(ID_WORD_1, more);
         }
-    }
-
-    private void copy(final int from, final Order copy, final int to)
-    {
-        memory.copyTo(BookMemory.offset(from), copy.memory, BookMemory.offset(to), LENGTH / Long.BYTES);
     }
 
     private int codes()
@@ -206,49 +205,49 @@ public final class Order extends MemoryRecord
         return is(HAS_MORE) ? memory.getLong(BookMemory.offset(more()) + field) : NULL_VALUE;
     }
 
-    /**
-     * @return id assigned by the core.
-     */
+    /** @return id assigned by the core. */
     public long orderId()
     {
         return getLong(ORDER_ID);
     }
 
-    /**
-     * @return owner.
-     */
+    /** @return owner. */
     public long accountId()
     {
-        return account.at(accountIndex()).accountId();
+        return owner().accountId();
     }
 
-    /**
-     * @return index of the owner's account.
-     */
+    /** @return the owner's account, valid until the next call of this view. */
+    public Account owner()
+    {
+        return account.at(accountIndex());
+    }
+
+    /** @return index of the owner's account. */
     public int accountIndex()
     {
         return getInt(ACCOUNT_INDEX);
     }
 
-    /**
-     * @return id of the traded instrument.
-     */
+    /** @return id of the traded instrument. */
     public int instrumentId()
     {
-        return codes() & INSTRUMENT_MASK;
+        return sideNumber() >>> 1;
     }
 
-    /**
-     * @return traded instrument.
-     */
+    /** Number of its side in {@link Books}. */
+    int sideNumber()
+    {
+        return codes() & BOOK_SIDE_MASK;
+    }
+
+    /** @return traded instrument. */
     public Instrument instrument()
     {
-        return referenceData.instrument(instrumentId());
+        return referenceData.knownInstrument(instrumentId());
     }
 
-    /**
-     * @return the client's id, valid until the next call of this view.
-     */
+    /** @return the client's id, valid until the next call of this view. */
     public RequestId clientOrderId()
     {
         final long word0 = getLong(ID_WORD_0);
@@ -270,147 +269,140 @@ public final class Order extends MemoryRecord
             clientOrderId().isSame(clientOrderId);
     }
 
-    /**
-     * @return hash of the owner and the client's id, by which orders are found.
-     */
-    public int idHash()
+    /** @return the price level that it is in, while it rests or waits for its stop price. */
+    public int level()
     {
-        return getInt(ID_HASH);
+        return getInt(LEVEL);
     }
 
-    /**
-     * @return hash of the business fields of the command that placed it.
-     */
+    void level(final int level)
+    {
+        putInt(LEVEL, level);
+    }
+
+    /** @return hash of the business fields of the command that placed it. */
     public long fingerprint()
     {
         return getLong(FINGERPRINT);
     }
 
-    /**
-     * @return cluster time when it was accepted.
-     */
+    /** @return cluster time when it was accepted. */
     public long createTimeNs()
     {
         return getLong(CREATE_TIME_NS);
     }
 
-    /**
-     * @return time of the latest request that placed or moved it, by the client's clock.
-     */
+    /** @return time of the latest request that placed or moved it, by the client's clock. */
     public long requestTimeNs()
     {
         return getLong(REQUEST_TIME_NS);
     }
 
-    /**
-     * @return side.
-     */
+    /** @return side. */
     public Side side()
     {
         return is(SELL) ? Side.SELL : Side.BUY;
     }
 
-    /**
-     * @return type.
-     */
+    /** @return code of its side on the wire. */
+    public int sideCode()
+    {
+        return BUY_CODE + (codes() & SELL) * (SELL_CODE - BUY_CODE);
+    }
+
+    /** @return type. */
     public OrderType orderType()
     {
         return OrderType.of(codes() >>> TYPE_SHIFT & 0xF);
     }
 
-    /**
-     * @return how long it stays active.
-     */
+    /** @return how long it stays active. */
     public TimeInForce timeInForce()
     {
         return TimeInForce.of(codes() >>> TIME_IN_FORCE_SHIFT & 0x7);
     }
 
-    /**
-     * @return what happens when it would trade with an order of its owner.
-     */
+    /** @return whether it is a LIMIT_MAKER order, which must not take. */
+    public boolean isMakerOnly()
+    {
+        return (codes() & 0xF << TYPE_SHIFT) == LIMIT_MAKER;
+    }
+
+    /** @return whether it has an expiry time. */
+    public boolean isGoodTillDate()
+    {
+        return (codes() & 0x7 << TIME_IN_FORCE_SHIFT) == GTD;
+    }
+
+    /** @return whether what does not trade at once stays in the book. */
+    public boolean mayRest()
+    {
+        return hasLimit() && ((codes() & 0x7 << TIME_IN_FORCE_SHIFT) == GTC || isGoodTillDate());
+    }
+
+    /** @return what happens when it would trade with an order of its owner. */
     public SelfTradePrevention selfTradePrevention()
     {
         return SelfTradePrevention.of(codes() >>> SELF_TRADE_PREVENTION_SHIFT & 0x7);
     }
 
-    /**
-     * @return side, type, time in force and self-trade prevention as the codes of the wire, one byte each.
-     */
+    /** @return side, type, time in force and self-trade prevention as the codes of the wire, one byte each. */
     public int wireCodes()
     {
         final int codes = codes();
-        return ((codes & SELL) == 0 ? Side.BUY : Side.SELL).code() | (codes >>> TYPE_SHIFT & 0xF) << 8 |
+        return sideCode() | (codes >>> TYPE_SHIFT & 0xF) << 8 |
             (codes >>> TIME_IN_FORCE_SHIFT & 0x7) << 16 | (codes >>> SELF_TRADE_PREVENTION_SHIFT & 0x7) << 24;
     }
 
-    /**
-     * @return limit price, NULL_VALUE for a market order.
-     */
+    /** @return limit price, NULL_VALUE for a market order. */
     public long priceTicks()
     {
         return getLong(PRICE_TICKS);
     }
 
-    /**
-     * @return whether it has a limit price.
-     */
+    /** @return whether it has a limit price. */
     public boolean hasLimit()
     {
         return NULL_VALUE != priceTicks();
     }
 
-    /**
-     * @return stop price, NULL_VALUE for none.
-     */
+    /** @return stop price, NULL_VALUE for none. */
     public long stopPriceTicks()
     {
         return getMore(SecondRecord.STOP_TICKS);
     }
 
-    /**
-     * @return distance in basis points at which it follows the price, 0 for all others.
-     */
+    /** @return distance in basis points at which it follows the price, 0 for all others. */
     public int trailingBps()
     {
         return is(HAS_MORE) ? memory.getInt(BookMemory.offset(more()) + SecondRecord.TRAILING_BPS) : 0;
     }
 
-    /**
-     * @return for an order with a stop price: true when it waits for a rise, false when it waits for a fall.
-     */
+    /** @return for an order with a stop price: true when it waits for a rise, false when it waits for a fall. */
     public boolean isRising()
     {
         return orderType().isRising(side());
     }
 
-    /**
-     * @return whether it still waits for its stop price. Such an order is not in the book.
-     */
+    /** @return whether it still waits for its stop price. Such an order is not in the book. */
     public boolean isWaiting()
     {
         return is(WAITING);
     }
 
-    /**
-     * @return whether it has a stop price that was reached.
-     */
+    /** @return whether it has a stop price that was reached. */
     public boolean isTriggered()
     {
         return (codes() & (HAS_STOP | WAITING)) == HAS_STOP;
     }
 
-    /**
-     * @param isWaiting whether it waits for its stop price.
-     */
+    /** @param isWaiting whether it waits for its stop price. */
     public void isWaiting(final boolean isWaiting)
     {
         set(WAITING, isWaiting);
     }
 
-    /**
-     * @return cluster time when it expires, NULL_VALUE for never.
-     */
+    /** @return cluster time when it expires, NULL_VALUE for never. */
     public long expireTimeNs()
     {
         return getMore(SecondRecord.EXPIRE_TIME_NS);
@@ -427,49 +419,37 @@ public final class Order extends MemoryRecord
         memory.putInt(BookMemory.offset(more()) + SecondRecord.EXPIRY_INDEX, index);
     }
 
-    /**
-     * @return ordered quantity, NULL_VALUE for an order by quote quantity.
-     */
+    /** @return ordered quantity, NULL_VALUE for an order by quote quantity. */
     public long quantityLots()
     {
         return isByQuote() ? NULL_VALUE : cumLots() + getLong(LEAVES_LOTS);
     }
 
-    /**
-     * @return quote amount to spend or receive, NULL_VALUE for none.
-     */
+    /** @return quote amount to spend or receive, NULL_VALUE for none. */
     public long quoteQuantity()
     {
         return getMore(SecondRecord.QUOTE_QUANTITY);
     }
 
-    /**
-     * @return whether only a quote amount limits its size.
-     */
+    /** @return whether only a quote amount limits its size. */
     public boolean isByQuote()
     {
         return is(BY_QUOTE);
     }
 
-    /**
-     * @return open quantity. For an order by quote quantity: what the rest of that amount buys at the last price.
-     */
+    /** @return open quantity. For an order by quote quantity: what the rest of that amount buys at the last price. */
     public long leavesLots()
     {
         return getLong(LEAVES_LOTS);
     }
 
-    /**
-     * @param leavesLots open quantity.
-     */
+    /** @param leavesLots open quantity. */
     public void leavesLots(final long leavesLots)
     {
         putLong(LEAVES_LOTS, leavesLots);
     }
 
-    /**
-     * @return most that an iceberg shows at a time, NULL_VALUE for other orders.
-     */
+    /** @return most that an iceberg shows at a time, NULL_VALUE for other orders. */
     public long displayLots()
     {
         return getMore(SecondRecord.DISPLAY_LOTS);
@@ -486,9 +466,7 @@ public final class Order extends MemoryRecord
         memory.putLong(BookMemory.offset(more()) + SecondRecord.HIDDEN_LOTS, hiddenLots);
     }
 
-    /**
-     * @return open quantity that others can see.
-     */
+    /** @return open quantity that others can see. */
     public long shownLots()
     {
         return leavesLots() - hiddenLots();
@@ -497,56 +475,43 @@ public final class Order extends MemoryRecord
     /** Shows the next part of an iceberg. */
     void showPart()
     {
-        final long displayLots = displayLots();
-        if (NULL_VALUE != displayLots)
+        if (NULL_VALUE != displayLots())
         {
-            hiddenLots(Math.max(0, leavesLots() - displayLots));
+            hiddenLots(Math.max(0, leavesLots() - displayLots()));
         }
     }
 
-    /**
-     * @return filled quantity.
-     */
+    /** @return filled quantity. */
     public long cumLots()
     {
         return getLong(CUM_LOTS);
     }
 
-    /**
-     * @return quote amount that a buyer paid, or that a seller received before fees.
-     */
+    /** @return quote amount that a buyer paid, or that a seller received before fees. */
     public long cumQuoteAmount()
     {
         return getLong(CUM_QUOTE_AMOUNT);
     }
 
-    /**
-     * @return amount that is still reserved for it.
-     */
+    /** @return amount that is still reserved for it. */
     public long heldAmount()
     {
         return getLong(HELD_AMOUNT);
     }
 
-    /**
-     * @param heldAmount amount that is still reserved for it.
-     */
+    /** @param heldAmount amount that is still reserved for it. */
     public void heldAmount(final long heldAmount)
     {
         putLong(HELD_AMOUNT, heldAmount);
     }
 
-    /**
-     * @return handle of the balance that it pays from.
-     */
+    /** @return handle of the balance that it pays from. */
     public int payHandle()
     {
         return getInt(PAY_HANDLE);
     }
 
-    /**
-     * @return handle of the balance that it is paid into.
-     */
+    /** @return handle of the balance that it is paid into. */
     public int receiveHandle()
     {
         return getInt(RECEIVE_HANDLE);
@@ -633,25 +598,19 @@ public final class Order extends MemoryRecord
         requestTimeNs(requestTimeNs);
     }
 
-    /**
-     * @return whether it can be looked up. That begins when it first rests in the book or waits for its stop price.
-     */
+    /** @return whether it can be looked up. That begins when it first rests in the book or waits for its stop price. */
     public boolean isListed()
     {
         return is(LISTED);
     }
 
-    /**
-     * @param isListed whether it can be looked up.
-     */
+    /** @param isListed whether it can be looked up. */
     public void isListed(final boolean isListed)
     {
         set(LISTED, isListed);
     }
 
-    /**
-     * @return whether it was placed with others in an order list.
-     */
+    /** @return whether it was placed with others in an order list. */
     public boolean isInList()
     {
         return is(IN_LIST);
@@ -663,17 +622,13 @@ public final class Order extends MemoryRecord
         set(IN_LIST, true);
     }
 
-    /**
-     * @return whether it waits for the working order of its list.
-     */
+    /** @return whether it waits for the working order of its list. */
     public boolean isPending()
     {
         return is(PENDING);
     }
 
-    /**
-     * @param isPending whether it waits for the working order of its list.
-     */
+    /** @param isPending whether it waits for the working order of its list. */
     public void isPending(final boolean isPending)
     {
         set(PENDING, isPending);
@@ -693,17 +648,13 @@ public final class Order extends MemoryRecord
         putInt(PAY_HANDLE, status.code() | reason.code() << 8);
     }
 
-    /**
-     * @return whether it has ended.
-     */
+    /** @return whether it has ended. */
     public boolean isEnded()
     {
         return is(ENDED);
     }
 
-    /**
-     * @return status.
-     */
+    /** @return status. */
     public OrderStatus status()
     {
         return isEnded() ? OrderStatus.of(getInt(PAY_HANDLE) & 0xFF) :
@@ -711,17 +662,13 @@ public final class Order extends MemoryRecord
             0 == cumLots() ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
     }
 
-    /**
-     * @return why it ended, NONE while it is open or when it was filled.
-     */
+    /** @return why it ended, NONE while it is open or when it was filled. */
     public CloseReason closeReason()
     {
         return isEnded() ? CloseReason.of(getInt(PAY_HANDLE) >>> 8) : CloseReason.NONE;
     }
 
-    /**
-     * @return the next order in time at its price. The last order links to its level.
-     */
+    /** @return the next order in time at its price. The last order links to its level. */
     public int next()
     {
         return getInt(NEXT);
@@ -740,25 +687,19 @@ public final class Order extends MemoryRecord
         return getInt(PREVIOUS);
     }
 
-    /**
-     * @param next the next order in the same list.
-     */
+    /** @param next the next order in the same list. */
     public void next(final int next)
     {
         putInt(NEXT, next);
     }
 
-    /**
-     * @return the next order in the same bucket or chain by order id, or 0.
-     */
+    /** @return the next order in the same bucket or chain by order id, or 0. */
     public int nextById()
     {
         return getInt(NEXT_BY_ID);
     }
 
-    /**
-     * @param next order, or 0.
-     */
+    /** @param next order, or 0. */
     public void nextById(final int next)
     {
         putInt(NEXT_BY_ID, next);
@@ -773,25 +714,19 @@ public final class Order extends MemoryRecord
         return getInt(NEXT_OF_ACCOUNT);
     }
 
-    /**
-     * @param next order, or 0.
-     */
+    /** @param next order, or 0. */
     public void nextOfAccount(final int next)
     {
         putInt(NEXT_OF_ACCOUNT, next);
     }
 
-    /**
-     * @return its owner's open order with the next lower id, or 0.
-     */
+    /** @return its owner's open order with the next lower id, or 0. */
     public int previousOfAccount()
     {
         return getInt(PREVIOUS_OF_ACCOUNT);
     }
 
-    /**
-     * @param previous order, or 0.
-     */
+    /** @param previous order, or 0. */
     public void previousOfAccount(final int previous)
     {
         putInt(PREVIOUS_OF_ACCOUNT, previous);

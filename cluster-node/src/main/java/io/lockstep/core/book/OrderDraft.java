@@ -51,6 +51,4 @@ public final class OrderDraft
     public int payHandle;
     /** Handle of the balance that it is paid into. */
     public int receiveHandle;
-    /** Hash of the owner and the client's id, by which orders are found. */
-    public int idHash;
 }

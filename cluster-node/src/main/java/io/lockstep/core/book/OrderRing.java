@@ -4,6 +4,8 @@ import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.memory.Memory;
 import io.lockstep.core.ubs.UBSCore;
 
+import static io.lockstep.core.book.BookMemory.ORDER_UNITS;
+
 /**
  * A ring of copies of ended orders. Copies are adjacent, so writing one causes no cache miss that anything waits for.
  * The whole address range is reserved at the start; the operating system adds pages as the ring fills.
@@ -12,8 +14,6 @@ public final class OrderRing
 {
     /** Most bytes of an order: two records. */
     public static final long RECORD_BYTES = 2L * Order.LENGTH;
-
-    private static final int ORDER_UNITS = 4;
 
     private final Order view;
     private final int capacity;

@@ -8,12 +8,11 @@ package io.lockstep.core.book;
 public final class OrdersById
 {
     private final Order view;
-    private int[] buckets = new int[1024];
+    /** At most half are used. An order in the way costs a cache miss, and a bucket only four bytes. */
+    private int[] buckets = new int[16_384];
     private int size;
 
-    /**
-     * @param memory records of orders.
-     */
+    /** @param memory records of orders. */
     public OrdersById(final BookMemory memory)
     {
         view = memory.newView();
@@ -49,12 +48,10 @@ public final class OrdersById
         return buckets[bucket(orderId)];
     }
 
-    /**
-     * @param order whose id is not in the table yet.
-     */
+    /** @param order whose id is not in the table yet. */
     public void add(final Order order)
     {
-        if (size == buckets.length)
+        if (2 * size == buckets.length)
         {
             grow();
         }
@@ -84,9 +81,7 @@ public final class OrdersById
         }
     }
 
-    /**
-     * @param order that is in the table.
-     */
+    /** @param order that is in the table. */
     public void remove(final Order order)
     {
         final int bucket = bucket(order.orderId());

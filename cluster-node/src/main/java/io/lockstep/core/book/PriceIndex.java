@@ -126,9 +126,7 @@ final class PriceIndex
         return (PricePage)at;
     }
 
-    /**
-     * @param page whose key is not in the tree yet.
-     */
+    /** @param page whose key is not in the tree yet. */
     void insert(final PricePage page)
     {
         final long key = page.key;
@@ -184,9 +182,7 @@ final class PriceIndex
         }
     }
 
-    /**
-     * @param key of a page in the tree.
-     */
+    /** @param key of a page in the tree. */
     void remove(final long key)
     {
         Node node = null;

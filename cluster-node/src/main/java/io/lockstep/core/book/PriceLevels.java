@@ -4,7 +4,7 @@ import io.lockstep.core.memory.Memory;
 import io.lockstep.core.memory.MemoryRecord;
 
 /**
- * Reads and writes price levels. A level has the orders at one price, sorted by time. Its record takes 32 bytes.
+ * Reads and writes price levels. A level has the orders at one price, sorted by time. Its record takes 16 bytes.
  * <p>
  * The orders form a circular list, and the level itself is its sentinel. An empty level links to itself. Removing an
  * order thus writes to its two neighbours without a branch.
@@ -46,35 +46,32 @@ final class PriceLevels
 
     void addVolume(final int level, final long lots)
     {
-        view.at(level).add(lots, 0);
-    }
-
-    int orderCount(final int level)
-    {
-        return view.at(level).orderCount();
+        view.at(level).add(lots);
     }
 
     void append(final int level, final Order order)
     {
-        view.at(level).add(order.leavesLots(), 1);
-        link(level, order);
+        view.at(level).add(order.leavesLots());
+        order.level(level);
+        link(order);
     }
 
-    private void link(final int level, final Order order)
+    /** Adds an order to the end of the level that the view shows. */
+    private void link(final Order order)
     {
-        final int place = order.place();
-        final int last = neighbour.at(level).previous();
-        neighbour.previous(place);
-        order.link(last, level);
-        neighbour.at(last).next(place);
+        final int last = view.last();
+        view.last(order.place());
+        order.link(last, order.level());
+        neighbour.at(last).next(order.place());
     }
 
     /** Returns whether the level is empty afterwards. */
-    boolean remove(final int level, final Order order)
+    boolean remove(final Order order)
     {
-        view.at(level).add(-order.leavesLots(), -1);
+        view.at(order.level()).add(-order.leavesLots());
         unlink(order);
-        return 0 == view.orderCount();
+        // Only the level itself can be both neighbours of an order.
+        return order.next() == order.previous();
     }
 
     private void unlink(final Order order)
@@ -86,10 +83,11 @@ final class PriceLevels
     }
 
     /** Moves an order behind all others. */
-    void requeue(final int level, final Order order)
+    void requeue(final Order order)
     {
         unlink(order);
-        link(level, order);
+        view.at(order.level());
+        link(order);
     }
 
     /** What orders and levels have in common, so that a list can lead from one to the other. */
@@ -132,8 +130,7 @@ final class PriceLevels
     private static final class Level extends MemoryRecord
     {
         private static final int VOLUME_LOTS = 8;
-        private static final int ORDER_COUNT = 16;
-        private static final int LENGTH = 32;
+        private static final int LENGTH = 16;
 
         Level(final Memory memory)
         {
@@ -151,7 +148,16 @@ final class PriceLevels
             putInt(Order.NEXT, place);
             putInt(Order.PREVIOUS, place);
             putLong(VOLUME_LOTS, 0);
-            putInt(ORDER_COUNT, 0);
+        }
+
+        int last()
+        {
+            return getInt(Order.PREVIOUS);
+        }
+
+        void last(final int order)
+        {
+            putInt(Order.PREVIOUS, order);
         }
 
         long volumeLots()
@@ -159,15 +165,9 @@ final class PriceLevels
             return getLong(VOLUME_LOTS);
         }
 
-        int orderCount()
-        {
-            return getInt(ORDER_COUNT);
-        }
-
-        void add(final long lots, final int orders)
+        void add(final long lots)
         {
             putLong(VOLUME_LOTS, volumeLots() + lots);
-            putInt(ORDER_COUNT, orderCount() + orders);
         }
     }
 }

@@ -48,9 +48,7 @@ public final class WaitingOrders implements PriceListener
         tellNearest();
     }
 
-    /**
-     * @param order that waits here.
-     */
+    /** @param order that waits here. */
     public void remove(final Order order)
     {
         if (order.isPending())
@@ -112,9 +110,7 @@ public final class WaitingOrders implements PriceListener
         tellNearest();
     }
 
-    /**
-     * @return the pending order that is placed next, or 0. {@link Order#next} leads to the others that are due.
-     */
+    /** @return the pending order that is placed next, or 0. {@link Order#next} leads to the others that are due. */
     public int firstDue()
     {
         return firstDue;
@@ -272,17 +268,13 @@ public final class WaitingOrders implements PriceListener
         return Order.NONE == follower ? firstDue : follower;
     }
 
-    /**
-     * @return orders that wait for a rise.
-     */
+    /** @return orders that wait for a rise. */
     public BookSide rising()
     {
         return rising;
     }
 
-    /**
-     * @return orders that wait for a fall.
-     */
+    /** @return orders that wait for a fall. */
     public BookSide falling()
     {
         return falling;

@@ -124,9 +124,7 @@ public final class FeeTable
         size++;
     }
 
-    /**
-     * @return number of rates.
-     */
+    /** @return number of rates. */
     public int size()
     {
         return size;

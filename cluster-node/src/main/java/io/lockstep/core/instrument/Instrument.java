@@ -65,33 +65,25 @@ public final class Instrument
         }
     }
 
-    /**
-     * @return the definition that it was created from. Its status and fees may have changed since.
-     */
+    /** @return the definition that it was created from. Its status and fees may have changed since. */
     public InstrumentDefinition definition()
     {
         return definition;
     }
 
-    /**
-     * @return id, from 1.
-     */
+    /** @return id, from 1. */
     public int instrumentId()
     {
         return instrumentId;
     }
 
-    /**
-     * @return asset that is traded.
-     */
+    /** @return asset that is traded. */
     public int baseAssetId()
     {
         return baseAssetId;
     }
 
-    /**
-     * @return asset that prices are in.
-     */
+    /** @return asset that prices are in. */
     public int quoteAssetId()
     {
         return quoteAssetId;
@@ -127,65 +119,49 @@ public final class Instrument
         revenueQuoteHandle = quoteHandle;
     }
 
-    /**
-     * @return handle of the balance that buyers' fees are paid into.
-     */
+    /** @return handle of the balance that buyers' fees are paid into. */
     public int revenueBaseHandle()
     {
         return revenueBaseHandle;
     }
 
-    /**
-     * @return handle of the balance that sellers' fees are paid into.
-     */
+    /** @return handle of the balance that sellers' fees are paid into. */
     public int revenueQuoteHandle()
     {
         return revenueQuoteHandle;
     }
 
-    /**
-     * @return price step, mantissa.
-     */
+    /** @return price step, mantissa. */
     public long tickSize()
     {
         return tickSize;
     }
 
-    /**
-     * @return quantity step, mantissa.
-     */
+    /** @return quantity step, mantissa. */
     public long lotSize()
     {
         return lotSize;
     }
 
-    /**
-     * @return what it allows now.
-     */
+    /** @return what it allows now. */
     public InstrumentStatus status()
     {
         return status;
     }
 
-    /**
-     * @param status new status.
-     */
+    /** @param status new status. */
     public void status(final InstrumentStatus status)
     {
         this.status = status;
     }
 
-    /**
-     * @return its own maker rate in millionths; negative is a rebate. {@link FeeTable} has the rates of fee groups.
-     */
+    /** @return its own maker rate in millionths; negative is a rebate. {@link FeeTable} has the rates of fee groups. */
     public int makerFeePpm()
     {
         return makerFeePpm;
     }
 
-    /**
-     * @return its own taker rate in millionths.
-     */
+    /** @return its own taker rate in millionths. */
     public int takerFeePpm()
     {
         return takerFeePpm;
@@ -197,81 +173,61 @@ public final class Instrument
         this.takerFeePpm = takerFeePpm;
     }
 
-    /**
-     * @return minor quote units of one lot at a price of one tick.
-     */
+    /** @return minor quote units of one lot at a price of one tick. */
     public long quotePerTickLot()
     {
         return quotePerTickLot;
     }
 
-    /**
-     * @return minor base units of one lot.
-     */
+    /** @return minor base units of one lot. */
     public long basePerLot()
     {
         return basePerLot;
     }
 
-    /**
-     * @return lowest price of an order.
-     */
+    /** @return lowest price of an order. */
     public long minPriceTicks()
     {
         return minPriceTicks;
     }
 
-    /**
-     * @return highest price of an order.
-     */
+    /** @return highest price of an order. */
     public long maxPriceTicks()
     {
         return maxPriceTicks;
     }
 
-    /**
-     * @return smallest order.
-     */
+    /** @return smallest order. */
     public long minQuantityLots()
     {
         return minQuantityLots;
     }
 
-    /**
-     * @return largest order.
-     */
+    /** @return largest order. */
     public long maxQuantityLots()
     {
         return maxQuantityLots;
     }
 
-    /**
-     * @return lowest price the band allows now.
-     */
+    /** @return lowest price the band allows now. */
     public long lowestBandTicks()
     {
         return lowestBandTicks;
     }
 
-    /**
-     * @return highest price the band allows now.
-     */
+    /** @return highest price the band allows now. */
     public long highestBandTicks()
     {
         return highestBandTicks;
     }
 
-    /**
-     * @return price of the last trade, NULL_VALUE before the first.
-     */
+    /** @return price of the last trade, NULL_VALUE before the first. */
     public long lastTradePriceTicks()
     {
         return hasTraded ? anchorPriceTicks : Quantities.NULL_VALUE;
     }
 
-    /**
-     * @return price of the last trade. Before the first trade it is the reference price, or NULL_VALUE without one.
-     */
+    /** @return price of the last trade. Before the first trade it is the reference price, or NULL_VALUE without one. */
     public long anchorPriceTicks()
     {
         return 0 == anchorPriceTicks ? Quantities.NULL_VALUE : anchorPriceTicks;
@@ -287,17 +243,13 @@ public final class Instrument
         highestFallingStopTicks = highestFallingTicks;
     }
 
-    /**
-     * @param priceListener to tell every change of the last price from now on.
-     */
+    /** @param priceListener to tell every change of the last price from now on. */
     public void priceListener(final PriceListener priceListener)
     {
         this.priceListener = priceListener;
     }
 
-    /**
-     * @return whether the last trade price has reached the stop price of an order that waits.
-     */
+    /** @return whether the last trade price has reached the stop price of an order that waits. */
     public boolean isStopReached()
     {
         return hasTraded &&

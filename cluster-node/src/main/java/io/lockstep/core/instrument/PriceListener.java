@@ -5,8 +5,6 @@ package io.lockstep.core.instrument;
  */
 public interface PriceListener
 {
-    /**
-     * @param priceTicks of the trade.
-     */
+    /** @param priceTicks of the trade. */
     void onPrice(long priceTicks);
 }

@@ -39,16 +39,21 @@ public final class ReferenceData
     }
 
     /**
-     * @return one more than the highest asset id.
+     * @param instrumentId of an instrument that exists.
+     * @return the instrument.
      */
+    public Instrument knownInstrument(final int instrumentId)
+    {
+        return instruments[instrumentId];
+    }
+
+    /** @return one more than the highest asset id. */
     public int assetIdLimit()
     {
         return assetIdLimit;
     }
 
-    /**
-     * @return one more than the highest instrument id.
-     */
+    /** @return one more than the highest instrument id. */
     public int instrumentIdLimit()
     {
         return instrumentIdLimit;
@@ -80,9 +85,7 @@ public final class ReferenceData
         return RejectCode.NONE;
     }
 
-    /**
-     * @param asset that {@link #checkAsset} accepted.
-     */
+    /** @param asset that {@link #checkAsset} accepted. */
     public void add(final Asset asset)
     {
         if (asset.assetId() >= assets.length)
@@ -135,9 +138,7 @@ public final class ReferenceData
         return instrument;
     }
 
-    /**
-     * @return the rates of fee groups.
-     */
+    /** @return the rates of fee groups. */
     public FeeTable fees()
     {
         return fees;

@@ -5,6 +5,7 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.lang.ref.Cleaner;
+import java.util.Arrays;
 
 /**
  * A block of memory outside of the heap. The garbage collector never scans it, and its records have no object headers.
@@ -14,18 +15,19 @@ import java.lang.ref.Cleaner;
  */
 public final class Memory
 {
-    private static final boolean IS_CHECKED = UnsafeBuffer.SHOULD_BOUNDS_CHECK;
-    /** Two cache lines, because processors prefetch lines in pairs. */
-    private static final int ALIGNMENT = 128;
+    static final boolean IS_CHECKED = UnsafeBuffer.SHOULD_BOUNDS_CHECK;
+    /** Two cache lines, because processors prefetch lines in pairs. No record is longer. */
+    static final int ALIGNMENT = 128;
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Allocation allocation = new Allocation();
+    private MemoryRecord[] views = new MemoryRecord[4];
+    private int viewCount;
     private long address;
+    /** A power of two. */
     private long length;
 
-    /**
-     * @param initialLength in bytes, positive.
-     */
+    /** @param initialLength in bytes, positive. */
     public Memory(final long initialLength)
     {
         CLEANER.register(this, allocation);
@@ -33,7 +35,7 @@ public final class Memory
     }
 
     /**
-     * Grow to at least this length. The length at least doubles, so growth is rare.
+     * Grow to at least this length. The length doubles, so growth is rare.
      *
      * @param neededLength in bytes.
      */
@@ -41,21 +43,37 @@ public final class Memory
     {
         if (neededLength > length)
         {
-            resize(Math.max(neededLength, 2 * length));
+            resize(neededLength);
         }
     }
 
-    private void resize(final long newLength)
+    private void resize(final long neededLength)
     {
+        final long newLength = Math.max(Long.BYTES, Long.highestOneBit(neededLength - 1) << 1);
         final long oldShift = address - allocation.start;
         // The C library remaps the pages of a large block and does not copy them.
-        allocation.start = UnsafeApi.reallocateMemory(allocation.start, newLength + ALIGNMENT);
+        allocation.start = UnsafeApi.reallocateMemory(allocation.start, newLength + 2 * ALIGNMENT);
         address = allocation.start + ALIGNMENT - 1 & -ALIGNMENT;
         if (length > 0 && address - allocation.start != oldShift)
         {
             UnsafeApi.copyMemory(allocation.start + oldShift, address, length);
         }
         length = newLength;
+        for (int i = 0; i < viewCount; i++)
+        {
+            views[i].onResized(address, length);
+        }
+    }
+
+    /** Views hold addresses, which change when the memory grows. So each one is told, for as long as this exists. */
+    void attach(final MemoryRecord view)
+    {
+        if (viewCount == views.length)
+        {
+            views = Arrays.copyOf(views, 2 * viewCount);
+        }
+        views[viewCount++] = view;
+        view.onResized(address, length);
     }
 
     /**
@@ -70,7 +88,7 @@ public final class Memory
     }
 
     /** Refuses a range that is not within this memory. */
-    void check(final long offset, final int bytes)
+    private void check(final long offset, final int bytes)
     {
         if (IS_CHECKED && (offset < 0 || offset > length - bytes))
         {
@@ -78,7 +96,7 @@ public final class Memory
         }
     }
 
-    private void refuse(final long offset)
+    void refuse(final long offset)
     {
         throw new InvariantViolation("offset " + offset + " is outside of " + length + " bytes");
     }
@@ -90,7 +108,7 @@ public final class Memory
     public long getLong(final long offset)
     {
         check(offset, Long.BYTES);
-        return getCheckedLong(offset);
+        return UnsafeApi.getLong(address + offset);
     }
 
     /**
@@ -100,7 +118,7 @@ public final class Memory
     public void putLong(final long offset, final long value)
     {
         check(offset, Long.BYTES);
-        putCheckedLong(offset, value);
+        UnsafeApi.putLong(address + offset, value);
     }
 
     /**
@@ -110,7 +128,7 @@ public final class Memory
     public int getInt(final long offset)
     {
         check(offset, Integer.BYTES);
-        return getCheckedInt(offset);
+        return UnsafeApi.getInt(address + offset);
     }
 
     /**
@@ -120,7 +138,7 @@ public final class Memory
     public void putInt(final long offset, final int value)
     {
         check(offset, Integer.BYTES);
-        putCheckedInt(offset, value);
+        UnsafeApi.putInt(address + offset, value);
     }
 
     /**
@@ -129,36 +147,13 @@ public final class Memory
      * @param from   offset here, in bytes.
      * @param target other memory.
      * @param to     offset there, in bytes.
-     * @param longs  number of eight-byte words.
+     * @param bytes  to copy.
      */
-    public void copyTo(final long from, final Memory target, final long to, final int longs)
+    public void copyTo(final long from, final Memory target, final long to, final int bytes)
     {
-        check(from, longs * Long.BYTES);
-        target.check(to, longs * Long.BYTES);
-        for (int at = 0; at < longs * Long.BYTES; at += Long.BYTES)
-        {
-            target.putCheckedLong(to + at, getCheckedLong(from + at));
-        }
-    }
-
-    long getCheckedLong(final long offset)
-    {
-        return UnsafeApi.getLong(address + offset);
-    }
-
-    void putCheckedLong(final long offset, final long value)
-    {
-        UnsafeApi.putLong(address + offset, value);
-    }
-
-    int getCheckedInt(final long offset)
-    {
-        return UnsafeApi.getInt(address + offset);
-    }
-
-    void putCheckedInt(final long offset, final int value)
-    {
-        UnsafeApi.putInt(address + offset, value);
+        check(from, bytes);
+        target.check(to, bytes);
+        UnsafeApi.copyMemory(address + from, target.address + to, bytes);
     }
 
     /** Must not refer to its {@link Memory}, which then would never be garbage collected. */

@@ -1,15 +1,26 @@
 package io.lockstep.core.memory;
 
+import io.lockstep.core.types.Invariants;
+import org.agrona.UnsafeApi;
+
 /**
- * A view of one record in a {@link Memory}. {@link #moveTo} checks that the whole record lies within the memory. So its
- * fields need no check of their own, which would cost a tenth of a command's time.
+ * A view of one record in a {@link Memory}. The view holds the record's address, so reading a field is one instruction.
+ * <p>
+ * {@link #moveTo} checks that the record begins within the memory, and its fields need no check of their own. The
+ * memory has room for one more record behind its end.
+ * <p>
+ * A view lives as long as its memory. Make views once, and move them.
  */
 public abstract class MemoryRecord
 {
+    private static final int CACHE_LINE_LENGTH = 64;
+
     /** Memory that holds the record. */
     protected final Memory memory;
-    private final int length;
-    private long offset;
+    private long address;
+    private long start;
+    /** The bits that no offset within the memory has. */
+    private long outside;
 
     /**
      * @param memory with records.
@@ -17,8 +28,17 @@ public abstract class MemoryRecord
      */
     protected MemoryRecord(final Memory memory, final int length)
     {
+        Invariants.require(length <= Memory.ALIGNMENT, "what lies behind the memory is longer than a record");
         this.memory = memory;
-        this.length = length;
+        memory.attach(this);
+    }
+
+    /** The view goes on to show the same record. */
+    final void onResized(final long newStart, final long length)
+    {
+        address += newStart - start;
+        start = newStart;
+        outside = -length;
     }
 
     /**
@@ -28,8 +48,11 @@ public abstract class MemoryRecord
      */
     protected final void moveTo(final long offset)
     {
-        memory.check(offset, length);
-        this.offset = offset;
+        if (Memory.IS_CHECKED && (offset & outside) != 0)
+        {
+            memory.refuse(offset);
+        }
+        address = start + offset;
     }
 
     /**
@@ -38,7 +61,7 @@ public abstract class MemoryRecord
      */
     protected final long getLong(final int field)
     {
-        return memory.getCheckedLong(offset + field);
+        return UnsafeApi.getLong(address + field);
     }
 
     /**
@@ -47,7 +70,7 @@ public abstract class MemoryRecord
      */
     protected final void putLong(final int field, final long value)
     {
-        memory.putCheckedLong(offset + field, value);
+        UnsafeApi.putLong(address + field, value);
     }
 
     /**
@@ -56,7 +79,7 @@ public abstract class MemoryRecord
      */
     protected final int getInt(final int field)
     {
-        return memory.getCheckedInt(offset + field);
+        return UnsafeApi.getInt(address + field);
     }
 
     /**
@@ -65,6 +88,22 @@ public abstract class MemoryRecord
      */
     protected final void putInt(final int field, final int value)
     {
-        memory.putCheckedInt(offset + field, value);
+        UnsafeApi.putInt(address + field, value);
+    }
+
+    /** @param target that gets the two cache lines of this record. */
+    protected final void copyTo(final MemoryRecord target)
+    {
+        copyLine(address, target.address);
+        copyLine(address + CACHE_LINE_LENGTH, target.address + CACHE_LINE_LENGTH);
+    }
+
+    /** Word by word, because a wider read would wait for the writes that have just changed the record. */
+    private static void copyLine(final long from, final long to)
+    {
+        for (int at = 0; at < CACHE_LINE_LENGTH; at += Long.BYTES)
+        {
+            UnsafeApi.putLong(to + at, UnsafeApi.getLong(from + at));
+        }
     }
 }

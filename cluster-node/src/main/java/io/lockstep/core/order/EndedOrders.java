@@ -23,7 +23,8 @@ public final class EndedOrders
     private static final int CAPACITY = Integer.highestOneBit(2 * WINDOW - 1);
     private static final int MASK = CAPACITY - 1;
     private static final int NONE = 0;
-    private static final int MAX_UNLISTED = 16;
+    /** Orders whose cache misses overlap. A power of two. */
+    private static final int BATCH = Math.min(32, CAPACITY);
 
     private final UBSCore ubs;
     private final BookMemory memory;
@@ -31,11 +32,15 @@ public final class EndedOrders
     /** The latest place of each chain by order id. Places count from 1, and 0 ends a chain. */
     private final int[] latestById = new int[CAPACITY];
     private final RecentIds recentIds = new RecentIds(WINDOW, CAPACITY);
+    private final int[] unlistedIdHashes = new int[BATCH];
+    private final int[] unlistedBuckets = new int[BATCH];
     private final Order kept;
     private final Order lastKept;
     private int next;
     private int size;
     private int unlistedCount;
+    /** Keeps the JIT compiler from removing the reads that prefetch. */
+    private long sum;
 
     EndedOrders(final UBSCore ubs, final ReferenceData referenceData, final BookMemory memory)
     {
@@ -46,7 +51,7 @@ public final class EndedOrders
         lastKept = memory.newView();
     }
 
-    void add(final Order order, final OrderStatus status, final CloseReason reason)
+    void add(final Order order, final int idHash, final OrderStatus status, final CloseReason reason)
     {
         if (WINDOW == size)
         {
@@ -55,26 +60,46 @@ public final class EndedOrders
         ring.put(next, order).onEnded(status, reason);
         next = next + 1 & MASK;
         size++;
-        if (MAX_UNLISTED == ++unlistedCount)
+        unlistedIdHashes[unlistedCount] = idHash;
+        unlistedBuckets[unlistedCount++] = (int)order.orderId() & MASK;
+        count(order.owner());
+        if (0 == next % BATCH)
         {
+            prefetch();
             listLatest();
         }
-        count(ubs.accountAt(order.accountIndex()));
     }
 
-    /** Adds the latest orders to the chains and the filter. In a batch their cache misses overlap. */
+    /** Reads what {@link #listLatest} will change, and the places of the ring that the next orders take. */
+    private void prefetch()
+    {
+        long read = 0;
+        for (int i = 0; i < BATCH; i++)
+        {
+            final Order oldest = ring.at(next + i);
+            read += oldest.orderId() + oldest.cumLots();
+        }
+        for (int i = 0; i < unlistedCount; i++)
+        {
+            read += recentIds.peek(unlistedIdHashes[i]) + latestById[unlistedBuckets[i]];
+        }
+        sum += read;
+    }
+
+    /** Adds the latest orders to the chains and the filter. */
     private void listLatest()
     {
-        for (; unlistedCount > 0; unlistedCount--)
+        for (int i = 0; i < unlistedCount; i++)
         {
-            final int index = next - unlistedCount & MASK;
+            final int index = next - unlistedCount + i & MASK;
             final int place = index + 1;
             final Order latest = ring.at(index);
-            final int bucket = (int)latest.orderId() & MASK;
+            final int bucket = unlistedBuckets[i];
             latest.nextById(latestById[bucket]);
             latestById[bucket] = place;
-            latest.nextOfAccount(recentIds.add(latest.idHash(), place));
+            latest.nextOfAccount(recentIds.add(unlistedIdHashes[i], place));
         }
+        unlistedCount = 0;
     }
 
     private void count(final Account account)
@@ -100,7 +125,7 @@ public final class EndedOrders
     private void leaveWindow()
     {
         final Order oldest = ring.at(next - size & MASK);
-        final Account account = ubs.accountAt(oldest.accountIndex());
+        final Account account = oldest.owner();
         if (account.recentOrderCount() > ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT)
         {
             account.onOrderForgotten(oldest.requestTimeNs());
@@ -231,9 +256,7 @@ public final class EndedOrders
         return kept;
     }
 
-    /**
-     * @return number of orders in the window.
-     */
+    /** @return number of orders in the window. */
     public int windowCount()
     {
         return size;
@@ -248,9 +271,7 @@ public final class EndedOrders
         return ring.at(next - size + number & MASK);
     }
 
-    /**
-     * @return bytes that the records of the window take.
-     */
+    /** @return bytes that the records of the window take. */
     public long recordBytes()
     {
         return size * OrderRing.RECORD_BYTES;

@@ -38,9 +38,7 @@ public final class OrderLists
     private int free = NONE;
     private int size;
 
-    /**
-     * @return number of lists.
-     */
+    /** @return number of lists. */
     public int size()
     {
         return size;
@@ -176,9 +174,7 @@ public final class OrderLists
         }
     }
 
-    /**
-     * @return ids of all lists, ascending, as a new array.
-     */
+    /** @return ids of all lists, ascending, as a new array. */
     public long[] ids()
     {
         final long[] ids = new long[size];

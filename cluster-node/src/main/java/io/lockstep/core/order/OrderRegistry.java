@@ -8,7 +8,6 @@ import io.lockstep.core.book.OrdersById;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
-import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
@@ -27,12 +26,11 @@ public final class OrderRegistry
     private final UBSCore ubs;
     private final BookMemory memory;
     private final OrdersById openById;
-    private final HashIndex openByClientId = new HashIndex(4096);
     private final AccountOrders byAccount;
-    private final OpenOrderCounts counts = new OpenOrderCounts();
+    private final ClientIdHash hash = new ClientIdHash();
+    private final OpenOrderIndex index;
     private final EndedOrders ended;
     private final Order found;
-    private long idSecret;
     private int openCount;
 
     /**
@@ -45,7 +43,8 @@ public final class OrderRegistry
         this.ubs = ubs;
         this.memory = memory;
         openById = new OrdersById(memory);
-        byAccount = new AccountOrders(ubs, memory);
+        byAccount = new AccountOrders(memory);
+        index = new OpenOrderIndex(memory, hash);
         ended = new EndedOrders(ubs, referenceData, memory);
         found = memory.newView();
     }
@@ -53,11 +52,11 @@ public final class OrderRegistry
     /**
      * Set the secret before the first order. It must be the same on every node.
      *
-     * @param secret part of each hash. A trader who knew it could choose ids that all collide, which slows every order.
+     * @param secret part of each hash of a client's id.
      */
     public void idSecret(final long secret)
     {
-        idSecret = secret;
+        hash.secret(secret);
     }
 
     /**
@@ -67,25 +66,16 @@ public final class OrderRegistry
      */
     public int idHash(final long accountId, final RequestId clientOrderId)
     {
-        return (int)(clientOrderId.hash(accountId ^ idSecret) >>> Integer.SIZE);
+        return hash.of(accountId, clientOrderId);
     }
 
-    private static long indexHash(final int idHash)
-    {
-        return (long)idHash << Integer.SIZE;
-    }
-
-    /**
-     * @return number of open orders.
-     */
+    /** @return number of open orders. */
     public int openCount()
     {
         return openCount;
     }
 
-    /**
-     * @return whether another order can be opened.
-     */
+    /** @return whether another order can be opened. */
     public boolean hasRoom()
     {
         return openCount < ExchangeLimits.MAX_OPEN_ORDERS;
@@ -109,7 +99,7 @@ public final class OrderRegistry
     public boolean hasOpen(final Account account, final int instrumentId, final int limit)
     {
         // Most accounts are below the limit even over all instruments, which spares the second look-up.
-        return account.openOrderCount() >= limit && counts.count(account.accountIndex(), instrumentId) >= limit;
+        return account.openOrderCount() >= limit && index.count(account, instrumentId) >= limit;
     }
 
     /**
@@ -122,33 +112,19 @@ public final class OrderRegistry
     }
 
     /**
-     * @param accountIndex  owner.
+     * @param account       owner.
      * @param clientOrderId the client's id.
-     * @param idHash        of both.
      * @return the open order, or 0.
      */
-    public int open(final int accountIndex, final RequestId clientOrderId, final int idHash)
+    public int open(final Account account, final RequestId clientOrderId)
     {
-        final long hash = indexHash(idHash);
-        for (int slot = openByClientId.first(hash); HashIndex.MISSING != slot; slot = openByClientId.next(hash, slot))
-        {
-            if (found.at(openByClientId.reference(slot)).isOf(accountIndex, clientOrderId))
-            {
-                return found.place();
-            }
-        }
-        return Order.NONE;
+        return index.find(account, clientOrderId, hash.of(account.accountId(), clientOrderId));
     }
 
-    /**
-     * Find an open order without reading its record.
-     *
-     * @param orderId any value.
-     * @return an open order, most likely this one, or 0.
-     */
-    public int peekOpen(final long orderId)
+    /** @return the table of open orders, for prefetching. */
+    public OrdersById openById()
     {
-        return openById.peek(orderId);
+        return openById;
     }
 
     /**
@@ -159,7 +135,7 @@ public final class OrderRegistry
      */
     public int peekOpen(final int idHash)
     {
-        return (int)openByClientId.peek(indexHash(idHash));
+        return index.peek(idHash);
     }
 
     /**
@@ -170,26 +146,25 @@ public final class OrderRegistry
      */
     public long peekId(final int idHash)
     {
-        return openByClientId.peek(indexHash(idHash)) + ended.peekId(idHash);
+        return index.peek(idHash) + ended.peekId(idHash);
     }
 
     /**
      * Look an order up, open or ended.
      *
      * @param account       owner.
-     * @param clientOrderId the client's id.
-     * @param idHash        of both.
+     * @param clientOrderId the client's id, valid.
      * @return the order, valid until the next call, or null.
      */
-    public Order find(final Account account, final RequestId clientOrderId, final int idHash)
+    public Order find(final Account account, final RequestId clientOrderId)
     {
         if (account.isGreatestId(clientOrderId))
         {
             return null;
         }
-        final int accountIndex = account.accountIndex();
-        final int open = open(accountIndex, clientOrderId, idHash);
-        return Order.NONE != open ? found : ended.find(accountIndex, clientOrderId, idHash);
+        final int idHash = hash.of(account.accountId(), clientOrderId);
+        final int open = index.find(account, clientOrderId, idHash);
+        return Order.NONE != open ? found.at(open) : ended.find(account.accountIndex(), clientOrderId, idHash);
     }
 
     /**
@@ -229,8 +204,14 @@ public final class OrderRegistry
         if (!order.isListed())
         {
             restoreOpen(order);
-            byAccount.append(order);
+            addToOwner(order);
         }
+    }
+
+    private void addToOwner(final Order order)
+    {
+        byAccount.append(order);
+        index.onOpened(order.owner(), order);
     }
 
     /**
@@ -244,8 +225,6 @@ public final class OrderRegistry
         openCount++;
         order.isListed(true);
         openById.add(order);
-        openByClientId.add(indexHash(order.idHash()), order.place());
-        counts.onOpened(order.accountIndex(), order.instrumentId());
     }
 
     /**
@@ -257,7 +236,7 @@ public final class OrderRegistry
     {
         for (final long orderId : orderIds)
         {
-            byAccount.append(found.at(open(orderId)));
+            addToOwner(found.at(open(orderId)));
         }
     }
 
@@ -266,14 +245,13 @@ public final class OrderRegistry
      *
      * @param order         open and listed.
      * @param clientOrderId that no other order of its owner has.
-     * @param idHash        of its owner and that id.
      */
-    public void rename(final Order order, final RequestId clientOrderId, final int idHash)
+    public void rename(final Order order, final RequestId clientOrderId)
     {
-        openByClientId.remove(indexHash(order.idHash()), order.place());
-        memory.rename(order, clientOrderId, idHash);
-        openByClientId.add(indexHash(idHash), order.place());
-        ubs.accountAt(order.accountIndex()).onClientOrderId(clientOrderId);
+        final int oldIdHash = hash.of(order);
+        memory.rename(order, clientOrderId);
+        index.onRenamed(order, oldIdHash);
+        order.owner().onClientOrderId(clientOrderId);
     }
 
     /**
@@ -286,15 +264,15 @@ public final class OrderRegistry
      */
     public void end(final Order order, final OrderStatus status, final CloseReason reason)
     {
+        final int idHash = hash.of(order);
         if (order.isListed())
         {
             openCount--;
             openById.remove(order);
             byAccount.remove(order);
-            openByClientId.remove(indexHash(order.idHash()), order.place());
-            counts.onClosed(order.accountIndex(), order.instrumentId());
+            index.onEnded(order.owner(), order, idHash);
         }
-        ended.add(order, status, reason);
+        ended.add(order, idHash, status, reason);
     }
 
     /**
@@ -307,9 +285,7 @@ public final class OrderRegistry
         memory.discard(order);
     }
 
-    /**
-     * @return the orders that have ended.
-     */
+    /** @return the orders that have ended. */
     public EndedOrders ended()
     {
         return ended;

@@ -61,153 +61,115 @@ public final class OrderState
         return this;
     }
 
-    /**
-     * @return id assigned by the core.
-     */
+    /** @return id assigned by the core. */
     public long orderId()
     {
         return orderId;
     }
 
-    /**
-     * @return owner.
-     */
+    /** @return owner. */
     public long accountId()
     {
         return accountId;
     }
 
-    /**
-     * @return traded instrument.
-     */
+    /** @return traded instrument. */
     public int instrumentId()
     {
         return instrumentId;
     }
 
-    /**
-     * @return the client's id.
-     */
+    /** @return the client's id. */
     public RequestId clientOrderId()
     {
         return clientOrderId;
     }
 
-    /**
-     * @return limit price, NULL_VALUE for a market order.
-     */
+    /** @return limit price, NULL_VALUE for a market order. */
     public long priceTicks()
     {
         return priceTicks;
     }
 
-    /**
-     * @return ordered quantity, NULL_VALUE for an order by quote quantity.
-     */
+    /** @return ordered quantity, NULL_VALUE for an order by quote quantity. */
     public long quantityLots()
     {
         return quantityLots;
     }
 
-    /**
-     * @return quote amount to spend or receive, NULL_VALUE for none.
-     */
+    /** @return quote amount to spend or receive, NULL_VALUE for none. */
     public long quoteQuantity()
     {
         return quoteQuantity;
     }
 
-    /**
-     * @return open quantity; 0 for an order that has ended.
-     */
+    /** @return open quantity; 0 for an order that has ended. */
     public long leavesLots()
     {
         return leavesLots;
     }
 
-    /**
-     * @return filled quantity.
-     */
+    /** @return filled quantity. */
     public long cumLots()
     {
         return cumLots;
     }
 
-    /**
-     * @return quote amount paid or received, before fees.
-     */
+    /** @return quote amount paid or received, before fees. */
     public long cumQuoteAmount()
     {
         return cumQuoteAmount;
     }
 
-    /**
-     * @return cluster time when the order was accepted.
-     */
+    /** @return cluster time when the order was accepted. */
     public long createTimeNs()
     {
         return createTimeNs;
     }
 
-    /**
-     * @return time of the request by the client's clock.
-     */
+    /** @return time of the request by the client's clock. */
     public long requestTimeNs()
     {
         return requestTimeNs;
     }
 
-    /**
-     * @return stop price, NULL_VALUE for none.
-     */
+    /** @return stop price, NULL_VALUE for none. */
     public long stopPriceTicks()
     {
         return stopPriceTicks;
     }
 
-    /**
-     * @return hash of the business fields of the command that placed it.
-     */
+    /** @return hash of the business fields of the command that placed it. */
     public long fingerprint()
     {
         return fingerprint;
     }
 
-    /**
-     * @return side.
-     */
+    /** @return side. */
     public Side side()
     {
         return side;
     }
 
-    /**
-     * @return type.
-     */
+    /** @return type. */
     public OrderType orderType()
     {
         return orderType;
     }
 
-    /**
-     * @return how long it stays active.
-     */
+    /** @return how long it stays active. */
     public TimeInForce timeInForce()
     {
         return timeInForce;
     }
 
-    /**
-     * @return status.
-     */
+    /** @return status. */
     public OrderStatus status()
     {
         return status;
     }
 
-    /**
-     * @return why it ended, NONE while it is open or when it was filled.
-     */
+    /** @return why it ended, NONE while it is open or when it was filled. */
     public CloseReason closeReason()
     {
         return closeReason;

@@ -2,6 +2,7 @@
  * Finds every order that a command may still name, open or ended.
  * <p>
  * {@link io.lockstep.core.order.OrderRegistry} finds the open ones.
+ * {@link io.lockstep.core.order.OpenOrderIndex} has those of an account by client id, once somebody asks.
  * {@link io.lockstep.core.order.EndedOrders} remembers the others, so that a repeated command gets its first answer
  * again. Nearly every new order asks whether its client id was used before, so that check must be fast.
  * <pre>

@@ -27,9 +27,7 @@ public enum AccountStatus
         this.code = code;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;

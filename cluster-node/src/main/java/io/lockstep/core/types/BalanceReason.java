@@ -32,9 +32,7 @@ public enum BalanceReason
         this.code = code;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;

@@ -47,17 +47,13 @@ public enum CloseReason
         this.code = code;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @return whether the order's owner has ended it, alone, with others or for another order.
-     */
+    /** @return whether the order's owner has ended it, alone, with others or for another order. */
     public boolean isCancelByOwner()
     {
         return USER_REQUEST == this || MASS_CANCEL == this || REPLACED == this;

@@ -35,9 +35,7 @@ public record Code16(long word0, long word1)
         return new Code16(word0, word1);
     }
 
-    /**
-     * @return whether this is 1 to 16 of {@code A-Z 0-9 _} followed by nothing but zero bytes.
-     */
+    /** @return whether this is 1 to 16 of {@code A-Z 0-9 _} followed by nothing but zero bytes. */
     public boolean isValid()
     {
         boolean ended = false;
@@ -61,9 +59,7 @@ public record Code16(long word0, long word1)
         return (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9') || character == '_';
     }
 
-    /**
-     * @return the characters.
-     */
+    /** @return the characters. */
     public String toString()
     {
         final StringBuilder text = new StringBuilder(MAX_LENGTH);

@@ -35,25 +35,19 @@ public enum ContingencyType
         this.orderCount = orderCount;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @return number of orders in such a list.
-     */
+    /** @return number of orders in such a list. */
     public int orderCount()
     {
         return orderCount;
     }
 
-    /**
-     * @return whether its first order is a working order. The others are pending until that is filled.
-     */
+    /** @return whether its first order is a working order. The others are pending until that is filled. */
     public boolean hasWorkingOrder()
     {
         return OCO != this;

@@ -18,18 +18,14 @@ public final class HashIndex
     private int size;
     private int mask;
 
-    /**
-     * @param initialCapacity a power of two.
-     */
+    /** @param initialCapacity a power of two. */
     public HashIndex(final int initialCapacity)
     {
         slots = new long[initialCapacity];
         mask = initialCapacity - 1;
     }
 
-    /**
-     * @return number of references.
-     */
+    /** @return number of references. */
     public int size()
     {
         return size;

@@ -30,9 +30,7 @@ public enum InstrumentStatus
         this.code = code;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;

@@ -8,9 +8,7 @@ public final class InvariantViolation extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message that names the invariant.
-     */
+    /** @param message that names the invariant. */
     public InvariantViolation(final String message)
     {
         super(message);

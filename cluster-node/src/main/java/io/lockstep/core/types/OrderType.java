@@ -41,17 +41,13 @@ public enum OrderType
         this.risingSide = risingSide;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @return whether it waits for its stop price.
-     */
+    /** @return whether it waits for its stop price. */
     public boolean isConditional()
     {
         return null != risingSide;

@@ -65,9 +65,7 @@ public enum RejectCode
         this.code = code;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;

@@ -47,57 +47,43 @@ public final class RequestId
         return set(other.word0, other.word1, other.word2, other.word3, other.word4);
     }
 
-    /**
-     * @return this, empty.
-     */
+    /** @return this, empty. */
     public RequestId clear()
     {
         return set(0, 0, 0, 0, 0);
     }
 
-    /**
-     * @return whether it has no characters. An id that begins with a zero byte and goes on is not valid either.
-     */
+    /** @return whether it has no characters. An id that begins with a zero byte and goes on is not valid either. */
     public boolean isEmpty()
     {
         return (word0 | word1 | word2 | word3 | word4) == 0;
     }
 
-    /**
-     * @return bytes 0 to 7.
-     */
+    /** @return bytes 0 to 7. */
     public long word0()
     {
         return word0;
     }
 
-    /**
-     * @return bytes 8 to 15.
-     */
+    /** @return bytes 8 to 15. */
     public long word1()
     {
         return word1;
     }
 
-    /**
-     * @return bytes 16 to 23.
-     */
+    /** @return bytes 16 to 23. */
     public long word2()
     {
         return word2;
     }
 
-    /**
-     * @return bytes 24 to 31.
-     */
+    /** @return bytes 24 to 31. */
     public long word3()
     {
         return word3;
     }
 
-    /**
-     * @return bytes 32 to 35.
-     */
+    /** @return bytes 32 to 35. */
     public int word4()
     {
         return word4;
@@ -131,8 +117,8 @@ public final class RequestId
     }
 
     /**
-     * The id as an unsigned 128-bit number, which grows when a client counts its ids up. A longer id has the greater
-     * number. Ids of more than 16 characters all have the number 0.
+     * A valid id as a number of two longs, neither negative. It grows when a client counts its ids up, and a longer id
+     * has the greater number. Ids of more than 16 characters all have the number 0.
      *
      * @return the upper half of the number.
      */
@@ -145,9 +131,7 @@ public final class RequestId
         return Long.reverseBytes(word0) >>> unusedBits(Long.reverseBytes(word1));
     }
 
-    /**
-     * @return the lower half of the number that {@link #orderHigh} describes.
-     */
+    /** @return the lower half of the number that {@link #orderHigh} describes. */
     public long orderLow()
     {
         if ((word2 | word3 | word4) != 0)
@@ -169,9 +153,7 @@ public final class RequestId
         return Long.numberOfTrailingZeros(word) & -Byte.SIZE;
     }
 
-    /**
-     * @return whether this is 1 to 36 of {@code A-Z a-z 0-9 - _ . : /} followed by nothing but zero bytes.
-     */
+    /** @return whether this is 1 to 36 of {@code A-Z a-z 0-9 - _ . : /} followed by nothing but zero bytes. */
     public boolean isValid()
     {
         return word0 != 0 && areValid(word0, word1) && areValid(word1, word2) && ((word2 | word3 | word4) == 0 ||
@@ -243,9 +225,7 @@ public final class RequestId
         return this;
     }
 
-    /**
-     * @return the characters, as a new string.
-     */
+    /** @return the characters, as a new string. */
     public String toString()
     {
         final StringBuilder text = new StringBuilder(MAX_LENGTH);

@@ -34,9 +34,7 @@ public enum SelfTradePrevention
         this.code = code;
     }
 
-    /**
-     * @return the code on the wire.
-     */
+    /** @return the code on the wire. */
     public int code()
     {
         return code;

@@ -23,6 +23,7 @@ public final class Account extends MemoryRecord
     private static final int GREATEST_ID_HIGH = 24;
     private static final int GREATEST_ID_LOW = 32;
     private static final int FEE_GROUP_ID = 40;
+    /** The code of its status, and the flag {@link #INDEXED}. */
     private static final int STATUS = 44;
     private static final int FIRST_ORDER = 48;
     private static final int LAST_ORDER = 52;
@@ -37,6 +38,9 @@ public final class Account extends MemoryRecord
     private static final int ORDER_RATE_COUNT = 2;
     private static final int SPAN = 4;
     private static final int ORDERS_IN_SPAN = 8;
+
+    private static final int INDEXED = 1 << 8;
+    private static final int ACTIVE = AccountStatus.ACTIVE.code();
 
     private int accountIndex;
 
@@ -77,61 +81,65 @@ public final class Account extends MemoryRecord
             orderCount(span, 0, 0);
         }
         feeGroupId(feeGroupId);
-        status(AccountStatus.ACTIVE);
+        putInt(STATUS, ACTIVE);
         return this;
     }
 
-    /**
-     * @return id on the wire.
-     */
+    /** @return id on the wire. */
     public long accountId()
     {
         return getLong(ACCOUNT_ID);
     }
 
-    /**
-     * @return place among all accounts, from 0 in order of creation.
-     */
+    /** @return place among all accounts, from 0 in order of creation. */
     public int accountIndex()
     {
         return accountIndex;
     }
 
-    /**
-     * @return fee group; 0 pays the instrument's own rates.
-     */
+    /** @return fee group; 0 pays the instrument's own rates. */
     public int feeGroupId()
     {
         return getInt(FEE_GROUP_ID);
     }
 
-    /**
-     * @param feeGroupId new fee group; 0 pays the instrument's own rates.
-     */
+    /** @param feeGroupId new fee group; 0 pays the instrument's own rates. */
     public void feeGroupId(final int feeGroupId)
     {
         putInt(FEE_GROUP_ID, feeGroupId);
     }
 
-    /**
-     * @return what it may do.
-     */
+    /** @return what it may do. */
     public AccountStatus status()
     {
-        return AccountStatus.of(getInt(STATUS));
+        return AccountStatus.of(getInt(STATUS) & ~INDEXED);
     }
 
-    /**
-     * @param status new status.
-     */
+    /** @param status new status. */
     public void status(final AccountStatus status)
     {
-        putInt(STATUS, status.code());
+        putInt(STATUS, getInt(STATUS) & INDEXED | status.code());
     }
 
-    /**
-     * @return sequence number of the account's latest report; 0 before the first.
-     */
+    /** @return whether it may place and move orders. */
+    public boolean isActive()
+    {
+        return (getInt(STATUS) & ~INDEXED) == ACTIVE;
+    }
+
+    /** @return whether its open orders are indexed by client order id and counted by instrument. */
+    public boolean isIndexed()
+    {
+        return (getInt(STATUS) & INDEXED) != 0;
+    }
+
+    /** @param isIndexed whether its open orders are indexed. Nodes may differ in this, so it is in no snapshot. */
+    public void isIndexed(final boolean isIndexed)
+    {
+        putInt(STATUS, getInt(STATUS) & ~INDEXED | (isIndexed ? INDEXED : 0));
+    }
+
+    /** @return sequence number of the account's latest report; 0 before the first. */
     public long accountSeq()
     {
         return getLong(ACCOUNT_SEQ);
@@ -163,9 +171,7 @@ public final class Account extends MemoryRecord
         return getLong(FORGOTTEN_REQUEST_TIME_NS);
     }
 
-    /**
-     * @param requestTimeNs of an order that is no longer remembered.
-     */
+    /** @param requestTimeNs of an order that is no longer remembered. */
     public void onOrderForgotten(final long requestTimeNs)
     {
         putLong(FORGOTTEN_REQUEST_TIME_NS, Math.max(forgottenRequestTimeNs(), requestTimeNs));
@@ -179,98 +185,82 @@ public final class Account extends MemoryRecord
      */
     public boolean isGreatestId(final RequestId id)
     {
-        final int high = Long.compareUnsigned(id.orderHigh(), getLong(GREATEST_ID_HIGH));
-        return high > 0 ||
-            (0 == high && Long.compareUnsigned(id.orderLow(), getLong(GREATEST_ID_LOW)) > 0);
+        return isGreatest(id.orderHigh(), id.orderLow());
     }
 
-    /**
-     * @param id of a new order of this account.
-     */
+    private boolean isGreatest(final long high, final long low)
+    {
+        return high > getLong(GREATEST_ID_HIGH) ||
+            (high == getLong(GREATEST_ID_HIGH) && low > getLong(GREATEST_ID_LOW));
+    }
+
+    /** @param id of a new order of this account. */
     public void onClientOrderId(final RequestId id)
     {
-        if (isGreatestId(id))
+        final long high = id.orderHigh();
+        final long low = id.orderLow();
+        if (isGreatest(high, low))
         {
-            putLong(GREATEST_ID_HIGH, id.orderHigh());
-            putLong(GREATEST_ID_LOW, id.orderLow());
+            putLong(GREATEST_ID_HIGH, high);
+            putLong(GREATEST_ID_LOW, low);
         }
     }
 
-    /**
-     * @return its open order with the lowest id, or 0.
-     */
+    /** @return its open order with the lowest id, or 0. */
     public int firstOrder()
     {
         return getInt(FIRST_ORDER);
     }
 
-    /**
-     * @param order its open order with the lowest id, or 0.
-     */
+    /** @param order its open order with the lowest id, or 0. */
     public void firstOrder(final int order)
     {
         putInt(FIRST_ORDER, order);
     }
 
-    /**
-     * @return its open order with the highest id, or 0.
-     */
+    /** @return its open order with the highest id, or 0. */
     public int lastOrder()
     {
         return getInt(LAST_ORDER);
     }
 
-    /**
-     * @param order its open order with the highest id, or 0.
-     */
+    /** @param order its open order with the highest id, or 0. */
     public void lastOrder(final int order)
     {
         putInt(LAST_ORDER, order);
     }
 
-    /**
-     * @return number of its open orders, over all instruments.
-     */
+    /** @return number of its open orders, over all instruments. */
     public int openOrderCount()
     {
         return getInt(OPEN_ORDER_COUNT);
     }
 
-    /**
-     * @param change of that number.
-     */
+    /** @param change of that number. */
     public void addOpenOrders(final int change)
     {
         putInt(OPEN_ORDER_COUNT, openOrderCount() + change);
     }
 
-    /**
-     * @return number of its orders in the window of ended orders, which all accounts share.
-     */
+    /** @return number of its orders in the window of ended orders, which all accounts share. */
     public int recentOrderCount()
     {
         return getInt(RECENT_ORDER_COUNT);
     }
 
-    /**
-     * @param change of that number.
-     */
+    /** @param change of that number. */
     public void addRecentOrders(final int change)
     {
         putInt(RECENT_ORDER_COUNT, recentOrderCount() + change);
     }
 
-    /**
-     * @return the oldest ended order that it keeps beyond the window, or 0.
-     */
+    /** @return the oldest ended order that it keeps beyond the window, or 0. */
     public int firstKeptOrder()
     {
         return getInt(FIRST_KEPT_ORDER);
     }
 
-    /**
-     * @return number of ended orders that it keeps beyond the window.
-     */
+    /** @return number of ended orders that it keeps beyond the window. */
     public int keptOrderCount()
     {
         return getInt(KEPT_ORDER_COUNT);

@@ -27,25 +27,19 @@ public final class BalanceLeg
         return set(0, 0, 0);
     }
 
-    /**
-     * @return what may be traded or withdrawn, minor units.
-     */
+    /** @return what may be traded or withdrawn, minor units. */
     public long available()
     {
         return available;
     }
 
-    /**
-     * @return what open orders and pending withdrawals reserve, minor units.
-     */
+    /** @return what open orders and pending withdrawals reserve, minor units. */
     public long held()
     {
         return held;
     }
 
-    /**
-     * @return number of changes so far; 0 when there is no leg.
-     */
+    /** @return number of changes so far; 0 when there is no leg. */
     public long version()
     {
         return version;

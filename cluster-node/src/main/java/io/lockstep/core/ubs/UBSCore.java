@@ -46,9 +46,7 @@ public final class UBSCore
     private int accountCount;
     private int balanceCount;
 
-    /**
-     * @return a view of its own, for callers that read several accounts at a time.
-     */
+    /** @return a view of its own, for callers that read several accounts at a time. */
     public Account newView()
     {
         return new Account(accounts);
@@ -102,17 +100,13 @@ public final class UBSCore
         return view.at(accountIndex);
     }
 
-    /**
-     * @return number of accounts.
-     */
+    /** @return number of accounts. */
     public int accountCount()
     {
         return accountCount;
     }
 
-    /**
-     * @return number of balances.
-     */
+    /** @return number of balances. */
     public int balanceCount()
     {
         return balanceCount;
@@ -159,6 +153,18 @@ public final class UBSCore
             }
         }
         return NO_BALANCE;
+    }
+
+    /**
+     * Find a balance without reading its record.
+     *
+     * @param accountIndex of the account that owns it.
+     * @param assetId      of the asset.
+     * @return handle of a balance, most likely this one, or {@link #NO_BALANCE}.
+     */
+    public int peekBalance(final int accountIndex, final int assetId)
+    {
+        return (int)balanceByOwner.peek(Hashing64.mix(0, owner(accountIndex, assetId))) - 1;
     }
 
     private static long owner(final int accountIndex, final int assetId)
@@ -461,17 +467,13 @@ public final class UBSCore
         netDeposits[assetId] += available + held;
     }
 
-    /**
-     * @return bytes that the records of accounts and balances take.
-     */
+    /** @return bytes that the records of accounts and balances take. */
     public long recordBytes()
     {
         return (long)accountCount * Account.LENGTH + (long)balanceCount * Balance.LENGTH;
     }
 
-    /**
-     * @return indexes of all accounts, sorted by account id. The method allocates.
-     */
+    /** @return indexes of all accounts, sorted by account id. The method allocates. */
     public int[] accountsById()
     {
         final long[] ids = new long[accountCount];

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class AccountOrdersTest
 {
     private final SampleOrders samples = new SampleOrders(10);
-    private final AccountOrders orders = new AccountOrders(samples.ubs, samples.memory);
+    private final AccountOrders orders = new AccountOrders(samples.memory);
 
     private List<Long> idsOf(final int accountIndex)
     {

@@ -103,7 +103,6 @@ class BookSideTest
     private void check(final BookSide tested, final Side side, final String what)
     {
         assertEquals(model.isEmpty(), tested.isEmpty(), what);
-        assertEquals(model.size(), tested.levelCount(), what);
         final List<Long> rising = new ArrayList<>();
         for (long ticks = tested.lowestTicks(); BookSide.NONE != ticks; ticks = tested.higherTicks(ticks))
         {
@@ -132,7 +131,6 @@ class BookSideTest
             lots += orders.at(place).leavesLots();
         }
         assertEquals(lots, tested.volumeLots(level));
-        assertEquals(places.size(), tested.orderCount(level));
         return places;
     }
 }

@@ -73,12 +73,11 @@ class EndedOrdersTest
         numbers[index] = totals[owner]++;
         requestTimesNs[index] = random.nextLong() >>> 1;
         samples.draft.clientOrderId.set(clientId(index));
-        samples.draft.idHash = idHash(index);
         samples.draft.fingerprint = index;
         samples.draft.requestTimeNs = requestTimesNs[index];
         // Ids are not in the order of ending, as orders rest for some time.
         final Order order = samples.create(orderId(index), owner);
-        ended.add(order, OrderStatus.CANCELED, CloseReason.USER_REQUEST);
+        ended.add(order, idHash(index), OrderStatus.CANCELED, CloseReason.USER_REQUEST);
         samples.memory.discard(order);
     }
 

@@ -58,7 +58,7 @@ final class Mutants
         add("suspended account may transfer", "Treasury.java",
             ".status() && !isAdjustment", ".status() && BalanceReason.WITHDRAWAL == reason");
         add("transfer forgotten a nanosecond early", "TransferLog.java",
-            "APPLIED_TIME_NS) < nowNs - ExchangeLimits", "APPLIED_TIME_NS) <= nowNs - ExchangeLimits");
+            "oldestTimeNs < nowNs - ExchangeLimits", "oldestTimeNs <= nowNs - ExchangeLimits");
         add("new hold forgets the old one", "ubs/UBSCore.java",
             "change(handle, oldAmount - newAmount, newAmount - oldAmount, after);",
             "change(handle, -newAmount, newAmount, after);");
@@ -67,13 +67,12 @@ final class Mutants
     private static void matching()
     {
         add("self trade let through", "MatchingEngine.java",
-            "SelfTradePrevention.NONE != selfTradePrevention)",
-            "SelfTradePrevention.EXPIRE_TAKER == selfTradePrevention)");
+            "SelfTradePrevention.NONE != taker.selfTradePrevention())",
+            "SelfTradePrevention.EXPIRE_TAKER == taker.selfTradePrevention())");
         add("expire both ends one", "MatchingEngine.java",
-            "case EXPIRE_BOTH:\n                expireMaker(book);\n                return true;",
+            "case EXPIRE_BOTH:\n                expireMaker();\n                return true;",
             "case EXPIRE_BOTH:\n                return true;");
-        add("market order rests", "MatchingEngine.java",
-            "return order.hasLimit() && (TimeInForce.GTC", "return (TimeInForce.GTC");
+        add("market order rests", "book/Order.java", "return hasLimit() && ((codes()", "return ((codes()");
         add("later order of an auction is the maker", "MatchingEngine.java",
             "bid.orderId() > ask.orderId();", "bid.orderId() < ask.orderId();");
         add("fok counts own orders", "FillPlanner.java",
@@ -86,7 +85,7 @@ final class Mutants
             "NULL_VALUE == anchorTicks ? fromTicks", "NULL_VALUE == anchorTicks ? toTicks");
         add("auction ignores the surplus", "Auction.java", "leftLots < surplusLots ||", "");
         add("stop of an inactive account trades", "MatchingEngine.java",
-            "AccountStatus.ACTIVE != account.status()", "AccountStatus.SUSPENDED == account.status()");
+            "!order.owner().isActive()", "io.lockstep.core.types.AccountStatus.SUSPENDED == order.owner().status()");
     }
 
     private static void orders()
@@ -120,13 +119,13 @@ final class Mutants
         add("moved post only takes", "OrderDesk.java",
             ".isReachedBy(priceTicks)", ".isReachedBy(target.priceTicks())");
         add("moved buyer keeps what it held", "OrderDesk.java",
-            "order.at(target.place()).onMove(priceTicks, addedAmount,",
-            "order.at(target.place()).onMove(priceTicks, 0,");
+            "target.onMove(priceTicks, addedAmount,", "target.onMove(priceTicks, 0,");
         add("repeat is a new order", "order/OrderRegistry.java",
-            "return Order.NONE != open ? found : ended.find(accountIndex, clientOrderId, idHash);",
-            "return Order.NONE != open ? null : ended.find(accountIndex, clientOrderId, idHash);");
+            "return Order.NONE != open ? found.at(open) :", "return Order.NONE != open ? null :");
+        add("index misses the orders before its first question", "order/OpenOrderIndex.java",
+            "int next = account.firstOrder();", "int next = Order.NONE;");
         add("latest id is taken for a new one", "ubs/Account.java",
-            "GREATEST_ID_LOW)) > 0", "GREATEST_ID_LOW)) >= 0");
+            "low > getLong(GREATEST_ID_LOW)", "low >= getLong(GREATEST_ID_LOW)");
     }
 
     private static void lists()
@@ -142,9 +141,9 @@ final class Mutants
 
     private static void books()
     {
-        add("iceberg part keeps its place", "book/OrderBook.java",
-            "levels.requeue(level(order), order);", "");
-        add("iceberg shows first what is hidden on amend", "book/OrderBook.java",
+        add("iceberg part keeps its place", "book/Books.java",
+            "levels.requeue(order);", "");
+        add("iceberg shows first what is hidden on amend", "book/Books.java",
             "order.hiddenLots(Math.max(0, hiddenLots - lots));",
             "order.hiddenLots(Math.min(hiddenLots, order.leavesLots() - 1));");
         add("best price forgets the next page", "book/BookSide.java",

@@ -1,0 +1,122 @@
+package io.lockstep.core.order;
+
+import io.lockstep.core.book.BookMemory;
+import io.lockstep.core.book.Order;
+import io.lockstep.core.types.HashIndex;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.core.ubs.Account;
+import org.agrona.collections.Long2LongCounterMap;
+
+/**
+ * Finds an account's open orders by client order id, and counts them by instrument.
+ * <p>
+ * Both tables cost an order two cache misses when it comes and two when it goes. A client that counts its ids up and
+ * names orders by order id needs neither. So an account's orders are indexed from the first question on, until it has
+ * none. The answers are the same either way.
+ */
+final class OpenOrderIndex
+{
+    /** An account with so many open orders is indexed unasked. This bounds the work of a first question. */
+    static final int MAX_UNINDEXED_ORDERS = 2_048;
+
+    private final HashIndex byClientId = new HashIndex(4096);
+    private final Long2LongCounterMap counts = new Long2LongCounterMap(0);
+    private final ClientIdHash hash;
+    private final Order view;
+
+    OpenOrderIndex(final BookMemory memory, final ClientIdHash hash)
+    {
+        this.hash = hash;
+        view = memory.newView();
+    }
+
+    /** Call this after an order has joined its owner's list. */
+    void onOpened(final Account owner, final Order order)
+    {
+        if (owner.isIndexed())
+        {
+            add(order);
+        }
+        else if (owner.openOrderCount() >= MAX_UNINDEXED_ORDERS)
+        {
+            index(owner);
+        }
+    }
+
+    /** Call this after an order has left its owner's list. */
+    void onEnded(final Account owner, final Order order, final int idHash)
+    {
+        if (owner.isIndexed())
+        {
+            byClientId.remove(slotHash(idHash), order.place());
+            counts.decrementAndGet(key(order.accountIndex(), order.instrumentId()));
+            owner.isIndexed(owner.openOrderCount() > 0);
+        }
+    }
+
+    /** Call this after an order has got another client order id. */
+    void onRenamed(final Order order, final int oldIdHash)
+    {
+        if (order.owner().isIndexed())
+        {
+            byClientId.remove(slotHash(oldIdHash), order.place());
+            byClientId.add(slotHash(hash.of(order)), order.place());
+        }
+    }
+
+    /** The account's open order with this id, or 0. */
+    int find(final Account account, final RequestId clientOrderId, final int idHash)
+    {
+        index(account);
+        final long slotHash = slotHash(idHash);
+        for (int slot = byClientId.first(slotHash); HashIndex.MISSING != slot; slot = byClientId.next(slotHash, slot))
+        {
+            if (view.at(byClientId.reference(slot)).isOf(account.accountIndex(), clientOrderId))
+            {
+                return view.place();
+            }
+        }
+        return Order.NONE;
+    }
+
+    /** An open order, most likely one with this hash, or 0. This reads no record. */
+    int peek(final int idHash)
+    {
+        return (int)byClientId.peek(slotHash(idHash));
+    }
+
+    /** Number of the account's open orders in an instrument. */
+    long count(final Account account, final int instrumentId)
+    {
+        index(account);
+        return counts.get(key(account.accountIndex(), instrumentId));
+    }
+
+    private void index(final Account account)
+    {
+        if (!account.isIndexed())
+        {
+            account.isIndexed(true);
+            for (int next = account.firstOrder(); Order.NONE != next; next = view.nextOfAccount())
+            {
+                add(view.at(next));
+            }
+        }
+    }
+
+    private void add(final Order order)
+    {
+        byClientId.add(slotHash(hash.of(order)), order.place());
+        counts.incrementAndGet(key(order.accountIndex(), order.instrumentId()));
+    }
+
+    private static long slotHash(final int idHash)
+    {
+        return (long)idHash << Integer.SIZE;
+    }
+
+    private static long key(final int accountIndex, final int instrumentId)
+    {
+        return (long)accountIndex << Integer.SIZE | instrumentId;
+    }
+}
