@@ -201,7 +201,9 @@ public final class BenchCore implements Callable<Integer>
     {
         return switch (part)
         {
-            case THROUGHPUT -> new Engine[]{Engine.CORE, Engine.EXCHANGE_CORE, Engine.CORE_ONE_BY_ONE};
+            case THROUGHPUT ->
+                new Engine[]{Engine.CORE, Engine.EXCHANGE_CORE, Engine.CORE_ONE_BY_ONE, Engine.CORE_RANDOM_IDS};
+            case SWEEP -> new Engine[]{Engine.CORE, Engine.EXCHANGE_CORE, Engine.CORE_UNHEARD};
             case BOOKS -> new Engine[]{Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE};
             case JOURNAL -> new Engine[]{Engine.CORE_RECORDED, Engine.EXCHANGE_CORE_JOURNAL};
             case PIPELINE -> new Engine[]{Engine.CORE, Engine.EXCHANGE_CORE_PIPELINE};

@@ -13,6 +13,8 @@ enum Engine
     CORE(CoreMode.CORE),
     /** Our whole core, as {@link CoreMode#ONE_BY_ONE}. */
     CORE_ONE_BY_ONE(CoreMode.ONE_BY_ONE),
+    /** Our whole core, as {@link CoreMode#RANDOM_IDS}. */
+    CORE_RANDOM_IDS(CoreMode.RANDOM_IDS),
     /** Our whole core, as {@link CoreMode#UNHEARD}. */
     CORE_UNHEARD(CoreMode.UNHEARD),
     /** Our whole core, as {@link CoreMode#RECORDED}. */

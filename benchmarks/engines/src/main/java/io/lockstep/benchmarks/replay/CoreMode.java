@@ -9,6 +9,8 @@ public enum CoreMode
     CORE,
     /** The same, but no command is known until it is given. */
     ONE_BY_ONE,
+    /** As {@link #CORE}, but client order ids do not count up, so each is looked up. */
+    RANDOM_IDS,
     /** Events told to nobody. */
     UNHEARD,
     /** Events encoded, hashed and recorded on disk, as a node's archive does. */

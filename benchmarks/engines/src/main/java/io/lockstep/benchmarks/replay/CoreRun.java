@@ -58,6 +58,7 @@ final class CoreRun implements TimedRun
     {
         this.commands = commands;
         commands.ordersBefore(PastOrders.COUNT);
+        commands.hasRandomIds(CoreMode.RANDOM_IDS == mode);
         this.market = market;
         this.benchStart = benchStart;
         this.rules = rules;
@@ -143,6 +144,10 @@ final class CoreRun implements TimedRun
             {
                 execute(index);
             }
+        }
+        if (null != encoded)
+        {
+            encoded.doBackgroundWork();
         }
     }
 

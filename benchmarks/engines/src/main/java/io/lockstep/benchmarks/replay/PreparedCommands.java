@@ -33,16 +33,17 @@ final class PreparedCommands
     static final int CREATE_ACCOUNT = 7;
     static final int MOVE = 8;
 
-    private static final int LONGS_PER_COMMAND = 8;
-    private static final int KIND = 0;
+    private static final int LONGS_PER_COMMAND = 6;
+    /** From the lowest bit: three bytes of codes, a byte of kind, a byte of label, then the instrument. */
+    private static final int CODES = 0;
     private static final int ACCOUNT_ID = 1;
     private static final int TARGET_OR_ASSET = 2;
     private static final int PRICE = 3;
     private static final int QUANTITY = 4;
     private static final int QUOTE_QUANTITY = 5;
-    private static final int CODES = 6;
-    private static final int INSTRUMENT_ID = 7;
+    private static final int KIND_SHIFT = 24;
     private static final int LABEL_SHIFT = 32;
+    private static final int INSTRUMENT_SHIFT = 40;
     private static final long TIME_STEP_NS = 1_000;
     private static final long START_TIME_NS = 1_700_000_000_000_000_000L;
 
@@ -55,6 +56,8 @@ final class PreparedCommands
     private long[] commands = new long[LONGS_PER_COMMAND * 1024];
     private int count;
     private long ordersBefore;
+    /** Odd, so that no two commands get the same id. */
+    private int idFactor = 1;
 
     /** None yet. */
     PreparedCommands()
@@ -84,6 +87,12 @@ final class PreparedCommands
         ordersBefore = count;
     }
 
+    /** Client order ids count up unless this is set. */
+    void hasRandomIds(final boolean hasRandomIds)
+    {
+        idFactor = hasRandomIds ? 0x9E37_79B1 : 1;
+    }
+
     int count()
     {
         return count;
@@ -91,7 +100,7 @@ final class PreparedCommands
 
     CommandLabel label(final int index)
     {
-        return CommandLabel.of((int)(commands[index * LONGS_PER_COMMAND + CODES] >>> LABEL_SHIFT));
+        return CommandLabel.of((int)(commands[index * LONGS_PER_COMMAND + CODES] >>> LABEL_SHIFT) & 0xFF);
     }
 
     /** Append a command; returns its number. */
@@ -110,14 +119,12 @@ final class PreparedCommands
         {
             commands = Arrays.copyOf(commands, commands.length * 2);
         }
-        commands[at + KIND] = kind;
         commands[at + ACCOUNT_ID] = accountId;
         commands[at + TARGET_OR_ASSET] = targetOrAsset;
         commands[at + PRICE] = price;
         commands[at + QUANTITY] = quantity;
         commands[at + QUOTE_QUANTITY] = quoteQuantity;
-        commands[at + CODES] = codes;
-        commands[at + INSTRUMENT_ID] = instrumentId;
+        commands[at + CODES] = codes | kind << KIND_SHIFT | (long)instrumentId << INSTRUMENT_SHIFT;
         return count++;
     }
 
@@ -149,7 +156,7 @@ final class PreparedCommands
     CommandOutcome give(final int index, final ExchangeStateMachine machine)
     {
         final int at = index * LONGS_PER_COMMAND;
-        switch ((int)commands[at + KIND])
+        switch ((int)commands[at + CODES] >>> KIND_SHIFT)
         {
             case PLACE:
                 fill(place, at, index);
@@ -192,7 +199,7 @@ final class PreparedCommands
         for (int index = begin; index < end; index++)
         {
             final int at = index * LONGS_PER_COMMAND;
-            switch ((int)commands[at + KIND])
+            switch ((int)commands[at + CODES] >>> KIND_SHIFT)
             {
                 case PLACE:
                     fill(place, at, index);
@@ -227,7 +234,7 @@ final class PreparedCommands
     {
         final int codes = (int)commands[at + CODES];
         command.accountId = commands[at + ACCOUNT_ID];
-        command.instrumentId = (int)commands[at + INSTRUMENT_ID];
+        command.instrumentId = (int)(commands[at + CODES] >> INSTRUMENT_SHIFT);
         command.side = Side.of(codes & 0xFF);
         command.orderType = OrderType.of(codes >>> 8 & 0xFF);
         command.timeInForce = TimeInForce.of(codes >>> 16 & 0xFF);
@@ -239,13 +246,13 @@ final class PreparedCommands
         command.displayQuantity = NULL_VALUE;
         command.expireTimeNs = NULL_VALUE;
         command.requestTimeNs = timeNs(index);
-        command.clientOrderId.set(0x2D2D2D2D2D2D2D2DL, digits(index), 0, 0, 0);
+        command.clientOrderId.set(0x2D2D2D2D2D2D2D2DL, digits(index * idFactor), 0, 0, 0);
     }
 
     private void fill(final OrderReference command, final int at)
     {
         command.accountId = commands[at + ACCOUNT_ID];
-        command.instrumentId = (int)commands[at + INSTRUMENT_ID];
+        command.instrumentId = (int)(commands[at + CODES] >> INSTRUMENT_SHIFT);
         command.orderId = ordersBefore + commands[at + TARGET_OR_ASSET];
         command.clientOrderId.clear();
     }

@@ -72,6 +72,7 @@ class TimedCoreTest
         assertEquals(run.fingerprint(), oneByOne.fingerprint());
         assertEquals(run.fingerprint(), recorded.fingerprint());
         assertEquals(TRADES, run(CoreMode.UNHEARD).fingerprint());
+        assertNotEquals(run.fingerprint(), run(CoreMode.RANDOM_IDS).fingerprint(), "other ids make other events");
         recorded.close();
     }
 
