@@ -115,6 +115,8 @@ public final class Order extends MemoryRecord
     {
         final boolean isByQuote = NULL_VALUE == draft.quantityLots;
         final boolean hasStop = NULL_VALUE != draft.stopTicks || 0 != draft.trailingBps;
+        // New memory is not zeroed. Readers follow the links of an order that never was in a list, too.
+        link(NONE, NONE);
         putInt(ACCOUNT_INDEX, draft.accountIndex);
         putInt(CODES, Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
             draft.orderType.code() << TYPE_SHIFT | draft.timeInForce.code() << TIME_IN_FORCE_SHIFT |
@@ -134,6 +136,9 @@ public final class Order extends MemoryRecord
         putLong(ID_WORD_1, 0 == more ? draft.clientOrderId.word1() : more);
         putLong(CREATE_TIME_NS, draft.createTimeNs);
         putInt(RECEIVE_HANDLE, draft.receiveHandle);
+        nextById(NONE);
+        nextOfAccount(NONE);
+        previousOfAccount(NONE);
         if (0 != more)
         {
             final long second = BookMemory.offset(more);

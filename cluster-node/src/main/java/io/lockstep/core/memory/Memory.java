@@ -18,6 +18,10 @@ public final class Memory
     static final boolean IS_CHECKED = UnsafeBuffer.SHOULD_BOUNDS_CHECK;
     /** Two cache lines, because processors prefetch lines in pairs. No record is longer. */
     static final int ALIGNMENT = 128;
+    /** Tests set this. The C library mostly leaves zeros in new memory, which hide a field that nobody wrote. */
+    private static final boolean IS_POISONED = Boolean.getBoolean("lockstep.memory.poison");
+    private static final long MAX_POISONED_LENGTH = 1 << 20;
+    private static final byte POISON = (byte)0xA5;
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Allocation allocation = new Allocation();
@@ -57,6 +61,10 @@ public final class Memory
         if (length > 0 && address - allocation.start != oldShift)
         {
             UnsafeApi.copyMemory(allocation.start + oldShift, address, length);
+        }
+        if (IS_POISONED)
+        {
+            UnsafeApi.setMemory(address + length, Math.min(newLength - length, MAX_POISONED_LENGTH), POISON);
         }
         length = newLength;
         for (int i = 0; i < viewCount; i++)
