@@ -21,7 +21,7 @@ final class FillPlanner
     private final Order order;
     private final LongHashSet ownPrices = new LongHashSet();
     private boolean areOwnPricesKnown;
-    /** Orders of others that may still be read before it is cheaper to read those of the owner. */
+    /** Orders of the book that may still be read before it is cheaper to read those of the owner. */
     private int ordersLeft;
     private long lots;
     private long quoteAmount;

@@ -25,7 +25,7 @@ public final class Lookahead
     private final BookLookahead books;
     private final Order order;
 
-    /** Of each new order: its owner, the hash of its id, and the assets that it pays and receives. */
+    /** Of each new order: its owner, the hash of its id, and its instrument's assets. */
     private final int[] accounts = new int[MAX_COMMANDS];
     private final int[] idHashes = new int[MAX_COMMANDS];
     private final int[] baseAssetIds = new int[MAX_COMMANDS];
@@ -110,7 +110,8 @@ public final class Lookahead
         if (null != instrument)
         {
             addNewOrder(command.replacement, instrument);
-            onMove(command.target, command.replacement.price);
+            books.onReplace(
+                orderId(command.target), instrument.instrumentId(), command.replacement.price / instrument.tickSize());
         }
     }
 

@@ -10,7 +10,7 @@ import io.lockstep.core.ubs.UBSCore;
  * can overlap. Each step is therefore taken for all commands before the next step. This is group prefetching: Chen et
  * al., "Improving Hash Join Performance through Prefetching", ICDE 2004.
  * <p>
- * The loops that wait for memory are short and free of branches, so that the processor runs many rounds at once. They
+ * The loops that wait for memory are short and hardly branch, so that the processor runs many rounds at once. They
  * read place 0 where there is no order or level, because that place always exists.
  * <p>
  * Nothing here changes the books, so wrong hints do no harm. Single-threaded; allocates nothing.
@@ -79,6 +79,13 @@ public final class BookLookahead
     {
         join(count, Books.sideNumber(instrumentId, Side.BUY), ticks);
         orderIds[count++] = orderId;
+    }
+
+    /** As {@link #onMove}, but the order ends, and a new one takes the price. */
+    public void onReplace(final long orderId, final int instrumentId, final long ticks)
+    {
+        ending[endingCount++] = count;
+        onMove(orderId, instrumentId, ticks);
     }
 
     /**

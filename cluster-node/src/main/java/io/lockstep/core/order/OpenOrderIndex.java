@@ -11,8 +11,10 @@ import org.agrona.collections.Long2LongCounterMap;
  * Finds an account's open orders by client order id, and counts them by instrument.
  * <p>
  * Both tables cost an order two cache misses when it comes and two when it goes. A client that counts its ids up and
- * names orders by order id needs neither. So an account's orders are indexed from the first question on, until it has
- * none. The answers are the same either way.
+ * names orders by order id seldom needs them. So an account is indexed from the first question on, until its last open
+ * order ends. The answers are the same either way.
+ * <p>
+ * The count is asked for near an instrument's limit of open orders, and by plans with self-trade prevention.
  */
 final class OpenOrderIndex
 {
