@@ -104,6 +104,10 @@ final class ModelOrders
     void rename(final ModelOrder order, final String clientOrderId)
     {
         forgetId(order);
+        // An order that had the old id before is still remembered. The one that ended last counts.
+        closed.values().stream()
+            .filter(ended -> ended.account == order.account && ended.clientOrderId.equals(order.clientOrderId))
+            .forEach(ended -> byClientId.put(key(ended.account, ended.clientOrderId), ended));
         order.clientOrderId = clientOrderId;
         byClientId.put(key(order.account, clientOrderId), order);
     }

@@ -97,6 +97,29 @@ class ChangeOrderScenarioTest
     }
 
     @Test
+    void shouldFindAnEndedOrderAgainWhenAnotherGivesUpItsId()
+    {
+        Scenario.simple().run(FUNDS).run("""
+            place 7 a BUY LIMIT 1@5
+            => ACCEPTED #1 hold 5 of 2 (95/5 v2)
+            cancel 7 a
+            => CANCELED #1 USER_REQUEST leaves 1 release 5 (100/0 v3)
+            place 7 b BUY LIMIT 3@5
+            => ACCEPTED #2 hold 15 of 2 (85/15 v4)
+            amend 7 b 2 as a
+            => RENAMED #2 from b to a
+            => REDUCED #2 USER_REQUEST by 1 leaves 2 release 5 (90/10 v5)
+            query 7 a
+            => STATUS #2 NEW cum 0 for 0
+            amend 7 a 1 as c
+            => RENAMED #2 from a to c
+            => REDUCED #2 USER_REQUEST by 1 leaves 1 release 5 (95/5 v6)
+            query 7 a
+            => STATUS #1 CANCELED cum 0 for 0
+            """);
+    }
+
+    @Test
     void shouldLeaveTheOldOrderWhenTheNewOneIsRefused()
     {
         Scenario.simple().run(FUNDS).run("""
