@@ -9,6 +9,7 @@
   <name>Lockstep :: Client and Gateway</name>
   <modules>
     <module>client</module>
+    <module>projection</module>
     <module>gateway</module>
     <module>market</module>
   </modules>

@@ -10,6 +10,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>metrics</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>projection</artifactId></dependency>
     <dependency><groupId>net.openhft</groupId><artifactId>chronicle-queue</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.apache.cassandra</groupId><artifactId>java-driver-core-shaded</artifactId></dependency>

@@ -23,6 +23,9 @@
     <disallow pkg="io.lockstep.node"/>
   </subpackage>
   <subpackage name="client">
+    <disallow pkg="io.lockstep.(core|service|node|projection|gateway|settlement|benchmarks)" regex="true"/>
+  </subpackage>
+  <subpackage name="projection">
     <disallow pkg="io.lockstep.(core|service|node|gateway|settlement|benchmarks)" regex="true"/>
   </subpackage>
   <subpackage name="gateway">

@@ -4,7 +4,7 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.ReplaceRequest;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 
 import java.util.List;
 

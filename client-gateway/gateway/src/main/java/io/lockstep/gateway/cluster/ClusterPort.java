@@ -1,7 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.model.OrderRates;
-import io.lockstep.gateway.model.ReferenceData;
+import io.lockstep.projection.ReferenceData;
 
 import java.util.function.Consumer;
 

@@ -1,8 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeListener;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;

@@ -2,7 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;

@@ -5,8 +5,8 @@ import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.OrderStatus;
 
 import java.util.List;

@@ -3,14 +3,14 @@ package io.lockstep.gateway.http;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.Asset;
 import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.FeeRates;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.ReferenceData;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.AccountStatus;
 
 /** Balances, trades and rates of the key's own account, in the dialect. */

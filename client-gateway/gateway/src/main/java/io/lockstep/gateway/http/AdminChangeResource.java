@@ -8,11 +8,11 @@ import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.model.Asset;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.OrderRates;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 

@@ -7,9 +7,9 @@ import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.model.Instrument;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.FeatureLevel;
 
 import java.util.function.Function;

@@ -8,11 +8,11 @@ import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.OrderAmendment;
 import io.lockstep.gateway.model.OrderAmendments;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
 /** How an order's owner changed its quantity. */

@@ -2,7 +2,7 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.OrderStatus;
 
 /** The status that an open order must have to be cancelled. */

@@ -8,7 +8,7 @@ import io.lockstep.gateway.model.Candle;
 import io.lockstep.gateway.model.CandleInterval;
 import io.lockstep.gateway.model.CandlePage;
 import io.lockstep.gateway.model.Candles;
-import io.lockstep.gateway.model.Instrument;
+import io.lockstep.projection.Instrument;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

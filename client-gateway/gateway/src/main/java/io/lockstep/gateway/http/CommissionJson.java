@@ -2,7 +2,7 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.FeeRates;
-import io.lockstep.gateway.model.Instrument;
+import io.lockstep.projection.Instrument;
 
 /** The rates of an account in one market, as the dialect writes them. There are no other fees, and no discounts. */
 final class CommissionJson

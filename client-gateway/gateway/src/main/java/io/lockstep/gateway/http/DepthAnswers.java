@@ -3,7 +3,7 @@ package io.lockstep.gateway.http;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.Instrument;
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 
 import java.util.concurrent.atomic.AtomicReferenceArray;

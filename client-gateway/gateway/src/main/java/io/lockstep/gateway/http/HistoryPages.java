@@ -9,14 +9,14 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.model.OlderHistory;
 import io.lockstep.gateway.model.OlderHistory.Dropped;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.ArrayList;

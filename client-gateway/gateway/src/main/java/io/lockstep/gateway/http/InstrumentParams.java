@@ -3,8 +3,8 @@ package io.lockstep.gateway.http;
 import io.lockstep.client.InstrumentRequest;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.model.Asset;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.OrderState;
 
 import java.math.BigDecimal;
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.model.Instrument;
-import io.lockstep.gateway.model.ReferenceData;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
 
 import java.io.IOException;
 import java.util.ArrayList;

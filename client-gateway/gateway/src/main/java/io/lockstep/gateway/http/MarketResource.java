@@ -3,8 +3,8 @@ package io.lockstep.gateway.http;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;

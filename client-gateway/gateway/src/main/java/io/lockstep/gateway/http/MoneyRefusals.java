@@ -4,10 +4,10 @@ import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.Asset;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.ReferenceData;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 
 /** Says of a refused movement of money which limit it broke, and with which value. Stateless. */
 final class MoneyRefusals

@@ -5,10 +5,10 @@ import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.RejectTable;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.Instrument;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.math.BigDecimal;

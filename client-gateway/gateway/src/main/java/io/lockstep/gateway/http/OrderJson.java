@@ -5,11 +5,11 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.Asset;
-import io.lockstep.gateway.model.Instrument;
-import io.lockstep.gateway.model.OrderState;
-import io.lockstep.gateway.model.ReferenceData;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.ContingencyType;
 
 import java.util.List;

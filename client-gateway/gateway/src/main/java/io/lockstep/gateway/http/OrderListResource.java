@@ -10,12 +10,12 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.ReferenceData;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.model.Instrument;
+import io.lockstep.projection.Instrument;
 
 /** Whether an instrument trades, in the words of the dialect. */
 enum SymbolStatus

@@ -6,9 +6,9 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.CandleInterval;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.TradeSummary;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigInteger;

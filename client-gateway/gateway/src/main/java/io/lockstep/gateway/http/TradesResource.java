@@ -4,8 +4,8 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Instrument;
 
 /** The trades of one instrument, as everybody may see them. */
 final class TradesResource extends Resource

@@ -8,9 +8,9 @@ import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.model.Asset;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.OrderState;
 
 /**
  * Money in and out, from account to account, and withdrawals in two phases, for a cashier's key, which may name any

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderState;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

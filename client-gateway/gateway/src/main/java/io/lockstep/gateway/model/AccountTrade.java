@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderState;
+
 /**
  * One account's side of a fill. Immutable.
  *

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.Instrument;
+
 /**
  * Writes a model, part by part, while it goes on to take events. Accounts and books come one after the other, each with
  * the last event that it had. A model that is made of the parts reads on from the first of these events, and leaves out

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import org.agrona.collections.Long2ObjectHashMap;
 

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.gateway.model.ModelListener.OrderChange;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;

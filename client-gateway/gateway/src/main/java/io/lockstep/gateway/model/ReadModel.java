@@ -1,5 +1,9 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.BalanceLegDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.Side;
@@ -570,7 +574,7 @@ public final class ReadModel
         chainId = image.value(chainId);
         revenueAccountId = image.value(revenueAccountId);
         missing = MissingHistory.image(image, missing);
-        referenceData = referenceData.image(image);
+        referenceData = ReferenceDataCodec.image(image, referenceData);
         orderRates.image(image);
         final List<Map.Entry<FeeKey, FeeRates>> known = new ArrayList<>(fees.entrySet());
         known.sort(Map.Entry.comparingByKey());

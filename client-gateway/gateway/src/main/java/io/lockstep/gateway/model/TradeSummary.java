@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.Instrument;
+
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

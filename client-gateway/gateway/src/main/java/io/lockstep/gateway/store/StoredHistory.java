@@ -8,8 +8,8 @@ import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.model.OlderHistory;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.OrderState;
 import io.lockstep.settings.StoreAccess;
 import org.agrona.concurrent.NanoClock;
 

@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OlderHistory.Dropped;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;

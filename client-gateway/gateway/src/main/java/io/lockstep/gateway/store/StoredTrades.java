@@ -4,8 +4,8 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OlderHistory.Dropped;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.OrderState;
 
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -3,13 +3,13 @@ package io.lockstep.gateway.stream;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.Asset;
 import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.ModelListener.OrderChange;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.ReferenceData;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,8 +5,8 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.Candle;
 import io.lockstep.gateway.model.CandleInterval;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.stream.Outbox.Times;
+import io.lockstep.projection.Instrument;
 
 import java.io.IOException;
 import java.util.List;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 
 import java.io.IOException;

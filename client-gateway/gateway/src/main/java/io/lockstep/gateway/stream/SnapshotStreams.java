@@ -3,7 +3,7 @@ package io.lockstep.gateway.stream;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.Instrument;
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.stream;
 
 import io.lockstep.gateway.model.CandleInterval;
-import io.lockstep.gateway.model.Instrument;
+import io.lockstep.projection.Instrument;
 
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.lockstep.gateway.stream;
 
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.cluster.ClusterPort;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ListenKeys;
+import io.lockstep.projection.Instrument;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

@@ -2,12 +2,12 @@ package io.lockstep.gateway.stream;
 
 import io.lockstep.gateway.cluster.ModelObserver;
 import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.ReferenceData;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Side;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.CandleInterval;
-import io.lockstep.gateway.model.Instrument;
 import io.lockstep.gateway.model.TradeSummary;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.gateway.stream.Outbox.Times;
+import io.lockstep.projection.Instrument;
 
 import java.io.IOException;
 import java.util.List;

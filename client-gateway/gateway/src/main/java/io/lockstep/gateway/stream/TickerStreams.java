@@ -1,7 +1,7 @@
 package io.lockstep.gateway.stream;
 
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.Instrument;
+import io.lockstep.projection.Instrument;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.Test;
 

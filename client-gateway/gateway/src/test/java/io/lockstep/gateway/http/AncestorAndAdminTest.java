@@ -7,7 +7,7 @@ import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;

@@ -9,7 +9,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.ReferenceData;
+import io.lockstep.projection.ReferenceData;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

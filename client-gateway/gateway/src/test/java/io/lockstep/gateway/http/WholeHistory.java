@@ -6,9 +6,9 @@ import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.model.OlderHistory;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderState;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.OrderState;
 
 import java.util.List;
 import java.util.function.Predicate;

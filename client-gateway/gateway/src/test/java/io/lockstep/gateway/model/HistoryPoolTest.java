@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderState;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayDeque;

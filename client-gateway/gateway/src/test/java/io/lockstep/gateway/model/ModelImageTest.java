@@ -1,5 +1,8 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.InstrumentStatus;
 import org.junit.jupiter.api.Test;
 
@@ -38,8 +41,9 @@ class ModelImageTest
 
     private static Instrument instrument(final int instrumentId, final String symbol)
     {
+        final Asset asset = new Asset(0, "", 0);
         return new Instrument(
-            instrumentId, symbol, Asset.NONE, Asset.NONE, 0, 0, 1, 1, 10, 1, 1, 10, 1, 10, 1, 0, 0, 0,
+            instrumentId, symbol, asset, asset, 0, 0, 1, 1, 10, 1, 1, 10, 1, 10, 1, 0, 0, 0,
             InstrumentStatus.TRADING, null);
     }
 

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.Side;
 
 import java.util.Arrays;
@@ -41,7 +43,7 @@ public final class ModelText
     {
         final Map<String, String> parts = new TreeMap<>();
         final ModelImage image = ModelImage.empty();
-        model.referenceData().image(image);
+        ReferenceDataCodec.image(image, model.referenceData());
         parts.put("common", model.chainId() + " at " + model.eventSeq() + ' ' + text(image));
         for (final long accountId : model.accountIds())
         {

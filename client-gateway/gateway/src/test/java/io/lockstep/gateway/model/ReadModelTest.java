@@ -1,5 +1,8 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.OrderStatus;

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 
 /** Lets a model forget what a start from a snapshot does not bring: all that has ended. */

@@ -2,7 +2,7 @@ package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.http.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.gateway.model.OrderState;
+import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;

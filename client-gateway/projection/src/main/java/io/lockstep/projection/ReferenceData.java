@@ -1,10 +1,9 @@
-package io.lockstep.gateway.model;
+package io.lockstep.projection;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -32,25 +31,21 @@ public final class ReferenceData
         assets.values().forEach((asset) -> assetsByCode.put(asset.code(), asset));
     }
 
-    /** Writes this, or makes another. */
-    ReferenceData image(final ModelImage image)
+    /** Restores reference data whose names were assigned before; see {@link #instrumentIdsByName()}. */
+    public static ReferenceData of(
+        final Collection<Asset> assets, final Collection<Instrument> instruments, final Map<String, Integer> names)
     {
-        final List<Asset> knownAssets = new ArrayList<>(assets.values());
-        image.each(knownAssets, Asset.NONE, (asset) -> asset.image(image));
-        final List<Instrument> knownInstruments = new ArrayList<>(instruments.values());
-        image.each(knownInstruments, Instrument.NONE, (instrument) -> instrument.image(image));
-        // Sorted, since equal models must write the same bytes, whatever was created first.
-        final List<Map.Entry<String, Integer>> names = new ArrayList<>(new TreeMap<>(instrumentIds).entrySet());
-        image.each(names, Map.entry("", 0), (name) ->
-            Map.entry(image.text(name.getKey()), image.value((int)name.getValue())));
-
         final Map<Integer, Asset> assetsById = new TreeMap<>();
-        knownAssets.forEach((asset) -> assetsById.put(asset.assetId(), asset));
+        assets.forEach((asset) -> assetsById.put(asset.assetId(), asset));
         final Map<Integer, Instrument> instrumentsById = new TreeMap<>();
-        knownInstruments.forEach((instrument) -> instrumentsById.put(instrument.instrumentId(), instrument));
-        final Map<String, Integer> idsByName = new HashMap<>();
-        names.forEach((name) -> idsByName.put(name.getKey(), name.getValue()));
-        return new ReferenceData(assetsById, instrumentsById, idsByName);
+        instruments.forEach((instrument) -> instrumentsById.put(instrument.instrumentId(), instrument));
+        return new ReferenceData(assetsById, instrumentsById, new HashMap<>(names));
+    }
+
+    /** Every name of every instrument. The names depend on the order in which the instruments were created. */
+    public Map<String, Integer> instrumentIdsByName()
+    {
+        return Collections.unmodifiableMap(instrumentIds);
     }
 
     /**

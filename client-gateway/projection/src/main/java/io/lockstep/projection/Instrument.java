@@ -1,4 +1,4 @@
-package io.lockstep.gateway.model;
+package io.lockstep.projection;
 
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -49,24 +49,10 @@ public record Instrument(
     InstrumentStatus status,
     String compactSymbol)
 {
-    static final Instrument NONE = new Instrument(
-        0, "", Asset.NONE, Asset.NONE, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, InstrumentStatus.NULL_VAL, "");
-
     /** An instrument whose compact symbol is made of the symbol unless given. */
     public Instrument
     {
         compactSymbol = null == compactSymbol ? compact(symbol) : compactSymbol;
-    }
-
-    Instrument image(final ModelImage image)
-    {
-        return new Instrument(
-            image.value(instrumentId), image.text(symbol), base.image(image), quote.image(image),
-            image.value(priceScale), image.value(quantityScale), image.value(tickSize), image.value(minPrice),
-            image.value(maxPrice), image.value(lotSize), image.value(minQuantity), image.value(maxQuantity),
-            image.value(minNotional), image.value(maxNotional), image.value(maxOpenOrders), image.value(makerFeePpm),
-            image.value(takerFeePpm), image.value(priceBandBps), InstrumentStatus.get(image.code(status.value())),
-            image.text(compactSymbol));
     }
 
     static String compact(final String symbol)
@@ -74,12 +60,14 @@ public record Instrument(
         return symbol.replace("_", "");
     }
 
-    Instrument with(final InstrumentStatus newStatus)
+    /** A copy with another status. */
+    public Instrument with(final InstrumentStatus newStatus)
     {
         return with(newStatus, makerFeePpm, takerFeePpm, compactSymbol);
     }
 
-    Instrument with(final int newMakerFeePpm, final int newTakerFeePpm)
+    /** A copy with other fee rates. */
+    public Instrument with(final int newMakerFeePpm, final int newTakerFeePpm)
     {
         return with(status, newMakerFeePpm, newTakerFeePpm, compactSymbol);
     }

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.model;
+package io.lockstep.projection;
 
 import io.lockstep.client.OrderTypes;
 import io.lockstep.sbe.common.CloseReason;
