@@ -95,7 +95,7 @@ final class GatewayClient
     }
 
     /**
-     * Make a key that may read and trade.
+     * Make a key that may read and trade, with the client order id rule that Binance's bots expect.
      *
      * @param accountId whose key it is.
      * @return the key.
@@ -103,8 +103,8 @@ final class GatewayClient
      */
     ApiKey createKey(final long accountId) throws IOException
     {
-        final String body = admin.sign(
-            "accountId=" + accountId + "&permissions=READ,TRADE&timestamp=" + System.currentTimeMillis());
+        final String body = admin.sign("accountId=" + accountId +
+            "&permissions=READ,TRADE&clientOrderIdRule=BINANCE&timestamp=" + System.currentTimeMillis());
         final HttpResponse<byte[]> response = send(HttpRequest.newBuilder(url.resolve("/api/v1/admin/api-keys"))
             .header("X-MBX-APIKEY", admin.key())
             .header("Content-Type", "application/x-www-form-urlencoded")

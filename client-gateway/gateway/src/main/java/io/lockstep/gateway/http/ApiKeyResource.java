@@ -6,6 +6,8 @@ import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.security.AddressList;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
 
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.UnaryOperator;
 
 /** The API keys of this gateway, for an administrator's key. */
 final class ApiKeyResource
@@ -22,6 +25,8 @@ final class ApiKeyResource
     private static final String PATH = "/api/v1/admin/api-keys";
     private static final long MAX_ID = (1L << 53) - 1;
     private static final String ANYWHERE = "ANY";
+    private static final String ID_RULE = "clientOrderIdRule";
+    private static final List<String> OPTIONS = List.of("addresses", ID_RULE);
 
     private final ApiKeyFile keys;
     private final Executor fileExecutor;
@@ -42,7 +47,7 @@ final class ApiKeyResource
     {
         router.signed("GET", PATH, Permission.ADMIN, this::list);
         router.signed("POST", PATH, Permission.ADMIN, this::create);
-        router.signed("PUT", PATH, Permission.ADMIN, this::restrict);
+        router.signed("PUT", PATH, Permission.ADMIN, this::configure);
         router.signed("DELETE", PATH, Permission.ADMIN, this::revoke);
         router.signed("POST", PATH + "/rotation", Permission.ADMIN, this::rotate);
     }
@@ -66,7 +71,7 @@ final class ApiKeyResource
         {
             permissions.add(permissionOf(name));
         }
-        final AddressList addresses = params.has("addresses") ? addresses(params) : AddressList.ANYWHERE;
+        final KeyOptions options = sentOptions(params).apply(KeyOptions.DEFAULT);
         final String publicKey = params.optional("publicKey");
         params.requireAllRead();
         if (0 == accountId && (permissions.contains(Permission.READ) || permissions.contains(Permission.TRADE)))
@@ -77,9 +82,9 @@ final class ApiKeyResource
         {
             if (null == publicKey)
             {
-                return created(keys.create(accountId, permissions, addresses));
+                return created(keys.create(accountId, permissions, options));
             }
-            final String created = keys.create(publicKey, accountId, permissions, addresses);
+            final String created = keys.create(publicKey, accountId, permissions, options);
             if (null == created)
             {
                 throw badPublicKey();
@@ -109,14 +114,18 @@ final class ApiKeyResource
         });
     }
 
-    private void restrict(final HttpCall call)
+    private void configure(final HttpCall call)
     {
         final ApiKey key = mandatoryKey(call.params());
-        final AddressList addresses = addresses(call.params());
+        if (OPTIONS.stream().noneMatch(call.params()::has))
+        {
+            throw ApiErrors.mandatory("addresses");
+        }
+        final UnaryOperator<KeyOptions> update = sentOptions(call.params());
         call.params().requireAllRead();
         change(call, () ->
         {
-            requireThere(keys.restrict(key.key(), addresses));
+            requireThere(keys.configure(key.key(), update));
             return described(key.key());
         });
     }
@@ -173,6 +182,25 @@ final class ApiKeyResource
         }
     }
 
+    /** Replaces the options that the request names, and keeps the others. */
+    private static UnaryOperator<KeyOptions> sentOptions(final Params params)
+    {
+        final AddressList addresses = params.has("addresses") ? addresses(params) : null;
+        final ClientOrderIdRule rule = params.has(ID_RULE) ? clientOrderIdRule(params.mandatory(ID_RULE)) : null;
+        return (old) -> new KeyOptions(
+            null == addresses ? old.addresses() : addresses, null == rule ? old.clientOrderIdRule() : rule);
+    }
+
+    private static ClientOrderIdRule clientOrderIdRule(final String name)
+    {
+        final ClientOrderIdRule rule = ClientOrderIdRule.named(name);
+        if (null == rule)
+        {
+            throw ApiErrors.invalid(ID_RULE, "must be " + ClientOrderIdRule.CHOICES);
+        }
+        return rule;
+    }
+
     private static AddressList addresses(final Params params)
     {
         final List<String> texts = params.mandatoryList("addresses");
@@ -207,7 +235,9 @@ final class ApiKeyResource
         key.permissions().forEach((permission) -> json.value(permission.name()));
         json.endArray().beginArray("addresses");
         key.addresses().texts().forEach(json::value);
-        return json.endArray().field("signature", key.hasPublicKey() ? "ED25519" : "HMAC");
+        return json.endArray()
+            .field("signature", key.hasPublicKey() ? "ED25519" : "HMAC")
+            .field(ID_RULE, key.clientOrderIdRule().name());
     }
 
     private static Permission permissionOf(final String name)

@@ -16,7 +16,7 @@ public final class ApiKey
     private final Credential credential;
     private final long accountId;
     private final Set<Permission> permissions;
-    private final AddressList addresses;
+    private final KeyOptions options;
 
     /**
      * A key that signs with HMAC-SHA256.
@@ -28,7 +28,7 @@ public final class ApiKey
      */
     public ApiKey(final String key, final String secret, final long accountId, final Set<Permission> permissions)
     {
-        this(key, HmacSecret.of(secret), accountId, permissions, AddressList.ANYWHERE);
+        this(key, HmacSecret.of(secret), accountId, permissions, KeyOptions.DEFAULT);
     }
 
     ApiKey(
@@ -36,25 +36,25 @@ public final class ApiKey
         final Credential credential,
         final long accountId,
         final Set<Permission> permissions,
-        final AddressList addresses)
+        final KeyOptions options)
     {
         this.key = key;
         this.credential = credential;
         this.accountId = accountId;
         this.permissions = permissions.isEmpty() ? EnumSet.noneOf(Permission.class) : EnumSet.copyOf(permissions);
-        this.addresses = addresses;
+        this.options = options;
     }
 
     /** The same key with another secret or public key. */
     ApiKey with(final Credential newCredential)
     {
-        return new ApiKey(key, newCredential, accountId, permissions, addresses);
+        return new ApiKey(key, newCredential, accountId, permissions, options);
     }
 
-    /** The same key for other networks. */
-    ApiKey with(final AddressList newAddresses)
+    /** The same key with other options. */
+    ApiKey with(final KeyOptions newOptions)
     {
-        return new ApiKey(key, credential, accountId, permissions, newAddresses);
+        return new ApiKey(key, credential, accountId, permissions, newOptions);
     }
 
     /**
@@ -147,7 +147,17 @@ public final class ApiKey
      */
     public AddressList addresses()
     {
-        return addresses;
+        return options.addresses();
+    }
+
+    public ClientOrderIdRule clientOrderIdRule()
+    {
+        return options.clientOrderIdRule();
+    }
+
+    KeyOptions options()
+    {
+        return options;
     }
 
     /**
@@ -158,7 +168,7 @@ public final class ApiKey
      */
     public boolean permits(final InetAddress client)
     {
-        return addresses.permits(client);
+        return addresses().permits(client);
     }
 
     /**

@@ -44,7 +44,7 @@ public final class ApiKeyFile
     private static final Logger LOGGER = LoggerFactory.getLogger(ApiKeyFile.class);
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final Pattern NAME = Pattern.compile(
-        "(?i:key)\\.(.+)\\.((?i)secret|ed25519|account|permissions|addresses)");
+        "(?i:key)\\.(.+)\\.((?i)secret|ed25519|account|permissions|addresses|clientOrderIdRule)");
     private static final Rule<Long> ACCOUNT = Rule.number(0, Long.MAX_VALUE, "");
     private static final Rule<Set<Permission>> PERMISSIONS =
         Rule.of("one or more of READ, TRADE, CASHIER, ADMIN", ApiKeyFile::permissionsOf);
@@ -52,6 +52,8 @@ public final class ApiKeyFile
         Rule.of("an Ed25519 public key in PEM, without its first and last line", Ed25519Key::of);
     private static final Rule<AddressList> ADDRESSES =
         Rule.of(AddressList.RULE, (text) -> AddressList.of(List.of(text.split(",", -1))));
+    private static final Rule<ClientOrderIdRule> ID_RULE =
+        Rule.of(ClientOrderIdRule.CHOICES, (text) -> ClientOrderIdRule.named(text.toUpperCase(Locale.ROOT)));
     private static final char[] ALPHABET =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789".toCharArray();
     private static final int KEY_LENGTH = 64;
@@ -92,7 +94,8 @@ public final class ApiKeyFile
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.refusal("must be key.<apiKey>.secret, .ed25519, .account, .permissions or .addresses");
+                throw entry.refusal(
+                    "must be key.<apiKey>.secret, .ed25519, .account, .permissions, .addresses or .clientOrderIdRule");
             }
             partsByKey.computeIfAbsent(name.group(1), (key) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -150,15 +153,15 @@ public final class ApiKeyFile
      *
      * @param accountId   whose it is, or {@link ApiKey#NO_ACCOUNT}.
      * @param permissions what it may do.
-     * @param addresses   where it may be used.
+     * @param options     of the key.
      * @return its name and secret; the only time the secret is shown.
      * @throws IOException if it could not be written; then there is no such key.
      */
-    public NewKey create(final long accountId, final Set<Permission> permissions, final AddressList addresses)
+    public NewKey create(final long accountId, final Set<Permission> permissions, final KeyOptions options)
         throws IOException
     {
         final String secret = randomText();
-        return new NewKey(add(HmacSecret.of(secret), accountId, permissions, addresses), secret);
+        return new NewKey(add(HmacSecret.of(secret), accountId, permissions, options), secret);
     }
 
     /**
@@ -167,25 +170,25 @@ public final class ApiKeyFile
      * @param publicKey   Ed25519, in PEM.
      * @param accountId   whose it is, or {@link ApiKey#NO_ACCOUNT}.
      * @param permissions what it may do.
-     * @param addresses   where it may be used.
+     * @param options     of the key.
      * @return its name; null when the public key is none.
      * @throws IOException if it could not be written; then there is no such key.
      */
     public String create(
-        final String publicKey, final long accountId, final Set<Permission> permissions, final AddressList addresses)
+        final String publicKey, final long accountId, final Set<Permission> permissions, final KeyOptions options)
         throws IOException
     {
         final Ed25519Key credential = Ed25519Key.of(publicKey);
-        return null == credential ? null : add(credential, accountId, permissions, addresses);
+        return null == credential ? null : add(credential, accountId, permissions, options);
     }
 
     private synchronized String add(
         final Credential credential,
         final long accountId,
         final Set<Permission> permissions,
-        final AddressList addresses) throws IOException
+        final KeyOptions options) throws IOException
     {
-        final ApiKey created = new ApiKey(randomText(), credential, accountId, permissions, addresses);
+        final ApiKey created = new ApiKey(randomText(), credential, accountId, permissions, options);
         write(contentWith(created.key(), created));
         keys.put(created.key(), created);
         return created.key();
@@ -219,16 +222,16 @@ public final class ApiKeyFile
     }
 
     /**
-     * Say where a key may be used.
+     * Change the options of a key.
      *
-     * @param key       name of it.
-     * @param addresses to use it from.
+     * @param key    name of it.
+     * @param update from its present options to the new ones.
      * @return false when there is no such key.
      * @throws IOException if it could not be written; then nothing has changed.
      */
-    public boolean restrict(final String key, final AddressList addresses) throws IOException
+    public boolean configure(final String key, final UnaryOperator<KeyOptions> update) throws IOException
     {
-        return change(key, (old) -> old.with(addresses));
+        return change(key, (old) -> old.with(update.apply(old.options())));
     }
 
     /**
@@ -266,7 +269,7 @@ public final class ApiKeyFile
     }
 
     /**
-     * Hear of keys that are no longer good as they were: revoked, with another secret, or for other addresses.
+     * Hear of keys that are no longer good as they were: revoked, with another secret, or with other options.
      *
      * @param listener called with the key as it was, after it ended, on whatever thread.
      */
@@ -357,7 +360,9 @@ public final class ApiKeyFile
         return prefix + '.' + key.credential().propertyName() + '=' + PropertiesText.escape(key.credential().text()) +
             prefix + ".account=" + key.accountId() +
             prefix + ".permissions=" + permissions +
-            (key.addresses().texts().isEmpty() ? "" : prefix + ".addresses=" + key.addresses()) + '\n';
+            (key.addresses().texts().isEmpty() ? "" : prefix + ".addresses=" + key.addresses()) +
+            (ClientOrderIdRule.IDEMPOTENT == key.clientOrderIdRule() ?
+            "" : prefix + ".clientOrderIdRule=" + key.clientOrderIdRule()) + '\n';
     }
 
     /** Replaces the file at once, or not at all. A link stays one. */
@@ -391,7 +396,9 @@ public final class ApiKeyFile
             key, credentialOf(file, key, parts.get(HmacSecret.NAME), parts.get(Ed25519Key.NAME)),
             valueOf(parts.get("account"), ACCOUNT, ApiKey.NO_ACCOUNT),
             valueOf(parts.get("permissions"), PERMISSIONS, Set.of()),
-            valueOf(parts.get("addresses"), ADDRESSES, AddressList.ANYWHERE));
+            new KeyOptions(
+            valueOf(parts.get("addresses"), ADDRESSES, AddressList.ANYWHERE),
+            valueOf(parts.get("clientorderidrule"), ID_RULE, ClientOrderIdRule.IDEMPOTENT)));
     }
 
     private static Credential credentialOf(

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ClientOrderIdRule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,7 @@ class ApiKeysTest
     {
         final String all = http.signed("GET", PATH, "", http.admin).body();
         assertTrue(all.contains("{\"apiKey\":\"alice\",\"accountId\":1001,\"permissions\":[\"READ\",\"TRADE\"]," +
-            "\"addresses\":[],\"signature\":\"HMAC\"}"), all);
+            "\"addresses\":[],\"signature\":\"HMAC\",\"clientOrderIdRule\":\"IDEMPOTENT\"}"), all);
         assertFalse(all.contains(http.alice.secret()), all);
         final String some = http.signed("GET", PATH, "accountId=0", http.admin).body();
         assertFalse(some.contains("alice"), some);
@@ -103,6 +104,28 @@ class ApiKeysTest
     }
 
     @Test
+    void shouldKeepTheClientOrderIdRuleThroughOtherChangesAndARestart() throws IOException
+    {
+        final String body =
+            http.signed("POST", PATH, "accountId=1002&permissions=TRADE&clientOrderIdRule=BINANCE", http.admin).body();
+        assertTrue(body.contains("\"clientOrderIdRule\":\"BINANCE\""), body);
+        final String name = body.replaceFirst(".*\"apiKey\":\"(\\w+)\".*", "$1");
+        assertEquals(200, http.signed("POST", PATH + "/rotation", "apiKey=" + name, http.admin).statusCode());
+        assertEquals(200, http.signed("PUT", PATH, "apiKey=" + name + "&addresses=::1", http.admin).statusCode());
+        assertEquals(ClientOrderIdRule.BINANCE, stored().find(name).clientOrderIdRule());
+        assertEquals(ClientOrderIdRule.IDEMPOTENT, stored().find("alice").clientOrderIdRule());
+
+        http.signed("PUT", PATH, "apiKey=" + name + "&clientOrderIdRule=IDEMPOTENT", http.admin);
+        assertEquals(ClientOrderIdRule.IDEMPOTENT, stored().find(name).clientOrderIdRule());
+        assertEquals(1, stored().find(name).addresses().texts().size());
+    }
+
+    private ApiKeyFile stored() throws IOException
+    {
+        return ApiKeyFile.load(directory.resolve("api.keys"));
+    }
+
+    @Test
     void shouldRevokeAKey()
     {
         assertEquals(200, http.signed("DELETE", PATH, "apiKey=alice", http.admin).statusCode());
@@ -116,7 +139,9 @@ class ApiKeysTest
     @ParameterizedTest
     @CsvSource({
         "DELETE, apiKey=nobody, -1130", "DELETE, accountId=1001, -1102", "PUT, apiKey=alice, -1102",
-        "PUT, apiKey=alice&addresses=localhost, -1130", "POST, accountId=1001&permissions=READ&addresses=1, -1130"
+        "PUT, apiKey=alice&addresses=localhost, -1130", "POST, accountId=1001&permissions=READ&addresses=1, -1130",
+        "POST, accountId=1001&permissions=READ&clientOrderIdRule=binance, -1130",
+        "PUT, apiKey=alice&addresses=192.0.2.0/24&clientOrderIdRule=NONE, -1130"
     })
     void shouldRefuseWhatIsWrong(final String method, final String query, final int code)
     {

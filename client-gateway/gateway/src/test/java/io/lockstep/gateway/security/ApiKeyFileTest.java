@@ -14,7 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.List;
 
-import static io.lockstep.gateway.security.AddressList.ANYWHERE;
+import static io.lockstep.gateway.security.KeyOptions.DEFAULT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -33,8 +33,8 @@ class ApiKeyFileTest
         final Path file = directory.resolve("keys");
         final ApiKeyFile keys = ApiKeyFile.load(file);
         assertEquals(0, keys.size());
-        final ApiKeyFile.NewKey first = keys.create(1001, EnumSet.of(Permission.READ, Permission.TRADE), ANYWHERE);
-        final ApiKeyFile.NewKey second = keys.create(0, EnumSet.of(Permission.ADMIN), ANYWHERE);
+        final ApiKeyFile.NewKey first = keys.create(1001, EnumSet.of(Permission.READ, Permission.TRADE), DEFAULT);
+        final ApiKeyFile.NewKey second = keys.create(0, EnumSet.of(Permission.ADMIN), DEFAULT);
 
         assertNotEquals(first.key(), second.key());
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -59,8 +59,8 @@ class ApiKeyFileTest
         Files.write(file, text.getBytes(Charset.forName(charset)));
         final Path link = Files.createSymbolicLink(directory.resolve("link"), file);
 
-        final ApiKeyFile.NewKey created = keys.create(7, EnumSet.of(Permission.READ), ANYWHERE);
-        final ApiKeyFile.NewKey second = ApiKeyFile.load(link).create(8, EnumSet.of(Permission.READ), ANYWHERE);
+        final ApiKeyFile.NewKey created = keys.create(7, EnumSet.of(Permission.READ), DEFAULT);
+        final ApiKeyFile.NewKey second = ApiKeyFile.load(link).create(8, EnumSet.of(Permission.READ), DEFAULT);
 
         assertTrue(Files.readString(file, Charset.forName(charset)).startsWith(text));
         assertTrue(Files.isSymbolicLink(link));
@@ -84,7 +84,7 @@ class ApiKeyFileTest
         final ApiKeyFile keys = ApiKeyFile.load(file);
 
         final ApiKeyFile.NewKey rotated = keys.rotate("a");
-        assertTrue(keys.restrict("a", AddressList.of(List.of("10.0.0.0/8", "::1"))));
+        assertTrue(keys.configure("a", (old) -> old.with(AddressList.of(List.of("10.0.0.0/8", "::1")))));
         final ApiKeyFile again = ApiKeyFile.load(file);
         assertEquals(rotated.secret(), again.find("a").credential().text());
         assertEquals(7, again.find("a").accountId());
@@ -103,7 +103,7 @@ class ApiKeyFileTest
     {
         final Path folder = Files.createDirectory(directory.resolve("folder"));
         final ApiKeyFile keys = ApiKeyFile.load(folder.resolve("keys"));
-        final String name = keys.create(1, EnumSet.of(Permission.READ), ANYWHERE).key();
+        final String name = keys.create(1, EnumSet.of(Permission.READ), DEFAULT).key();
         Files.delete(folder.resolve("keys"));
         Files.delete(folder);
         assertThrows(IOException.class, () -> keys.revoke(name));
@@ -116,7 +116,7 @@ class ApiKeyFileTest
         final Path file = write("key.a\\:b.secret=c \\\\ \\# d\nkey.a\\:b.account=5\n");
         final ApiKeyFile keys = ApiKeyFile.load(file);
         Files.delete(file);
-        keys.create(0, EnumSet.of(Permission.ADMIN), ANYWHERE);
+        keys.create(0, EnumSet.of(Permission.ADMIN), DEFAULT);
         final ApiKeyFile again = ApiKeyFile.load(file);
         assertEquals(2, again.size());
         assertEquals("c \\ # d", again.find("a:b").credential().text());
@@ -127,7 +127,7 @@ class ApiKeyFileTest
     void shouldHaveNoKeyThatCouldNotBeWritten() throws IOException
     {
         final ApiKeyFile keys = ApiKeyFile.load(directory.resolve("none").resolve("keys"));
-        assertThrows(IOException.class, () -> keys.create(1, EnumSet.of(Permission.READ), ANYWHERE));
+        assertThrows(IOException.class, () -> keys.create(1, EnumSet.of(Permission.READ), DEFAULT));
         assertEquals(0, keys.size());
         assertNull(keys.find("x"));
     }
@@ -150,6 +150,7 @@ class ApiKeyFileTest
         "key.a.secret=s;key.a.permissions=ROOT, ROOT",
         "key.a.secret=s;key.a.colour=red, key.a.colour",
         "key.a.secret=s;key.a.addresses=localhost, key.a.addresses",
+        "key.a.secret=s;key.a.clientOrderIdRule=once, key.a.clientOrderIdRule",
         "other=1, other",
         "key.secret=s, key.secret"
     })
