@@ -3,17 +3,13 @@ package io.lockstep.node;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.codecs.AdminRequestDecoder;
-import io.aeron.cluster.codecs.BackupQueryDecoder;
-import io.aeron.cluster.codecs.ChallengeResponseDecoder;
-import io.aeron.cluster.codecs.HeartbeatRequestDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
-import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
 import io.aeron.cluster.codecs.StandbySnapshotDecoder;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import org.agrona.BitUtil;
@@ -25,8 +21,8 @@ import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
 
 /**
- * Drops datagrams with a request that says it is longer than it is. Aeron Cluster and Archive make room for as many
- * bytes as a request claims, before they ask who sent it, and a claim of 2 GB ends the node.
+ * Drops datagrams in which a frame or a request claims more bytes than it has. Aeron checks neither. Cluster and
+ * Archive allocate the claimed length before they authenticate the sender, and a claim of 2 GB ends the node.
  */
 final class DatagramGuard extends ReceiveChannelEndpoint
 {
@@ -34,6 +30,7 @@ final class DatagramGuard extends ReceiveChannelEndpoint
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
     private static final int ARCHIVE_STREAM_ID = AeronArchive.Configuration.controlStreamId();
     private static final int FRAME_ALIGNMENT = 32;
+    private static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
     private static final long UNSIGNED = 0xFFFF_FFFFL;
     private static final int BEGIN = DataHeaderFlyweight.BEGIN_FLAG;
     private static final int WHOLE = DataHeaderFlyweight.BEGIN_AND_END_FLAGS;
@@ -74,33 +71,54 @@ final class DatagramGuard extends ReceiveChannelEndpoint
         final InetSocketAddress srcAddress,
         final int transportIndex)
     {
+        if (!isSound(header.streamId(), buffer, length))
+        {
+            return 0;
+        }
         if (CONSENSUS_STREAM_ID == header.streamId())
         {
             staleCanvass.correct(buffer, length);
         }
-        return isSound(header.streamId(), buffer, length) ?
-            super.onDataPacket(header, buffer, length, srcAddress, transportIndex) : 0;
+        return super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
     }
 
-    /** Whether every request in a datagram holds what it says. */
+    /** Whether a datagram is a heartbeat, or consists of whole frames whose requests have the bytes that they claim. */
     static boolean isSound(final int streamId, final DirectBuffer buffer, final int length)
     {
-        if (INGRESS_STREAM_ID != streamId && CONSENSUS_STREAM_ID != streamId && ARCHIVE_STREAM_ID != streamId)
+        if (length < HEADER_LENGTH)
+        {
+            return false;
+        }
+        final int termOffset = buffer.getInt(DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        if (termOffset < 0 || 0 != termOffset % FRAME_ALIGNMENT)
+        {
+            return false;
+        }
+        if (HEADER_LENGTH == length && 0 == buffer.getInt(0))
         {
             return true;
         }
+        final boolean hasRequests =
+            INGRESS_STREAM_ID == streamId || CONSENSUS_STREAM_ID == streamId || ARCHIVE_STREAM_ID == streamId;
         int frame = 0;
-        while (frame + DataHeaderFlyweight.HEADER_LENGTH < length)
+        while (frame < length)
         {
-            final int frameLength = buffer.getInt(frame, ByteOrder.LITTLE_ENDIAN);
-            if (frameLength < DataHeaderFlyweight.HEADER_LENGTH || frameLength > length - frame)
+            final int remaining = length - frame;
+            final int frameLength = remaining < HEADER_LENGTH ? 0 : buffer.getInt(frame, ByteOrder.LITTLE_ENDIAN);
+            if (frameLength < HEADER_LENGTH)
             {
-                // A heartbeat, or what Aeron itself refuses.
-                return true;
+                return false;
+            }
+            final boolean isPadding = DataHeaderFlyweight.HDR_TYPE_PAD ==
+                unsignedShort(buffer, frame + DataHeaderFlyweight.TYPE_FIELD_OFFSET);
+            if (frameLength > remaining)
+            {
+                // Only the header of a padding frame is sent.
+                return isPadding && frameLength <= LogBufferDescriptor.TERM_MAX_LENGTH;
             }
             final int flags = buffer.getByte(frame + DataHeaderFlyweight.FLAGS_FIELD_OFFSET);
-            if (0 != (flags & BEGIN) &&
-                !isSound(streamId, flags, buffer, frame + DataHeaderFlyweight.HEADER_LENGTH, frame + frameLength))
+            if (hasRequests && 0 != (flags & BEGIN) && !(isPadding && HEADER_LENGTH == frameLength) &&
+                !isSound(streamId, flags, buffer, frame + HEADER_LENGTH, frame + frameLength))
             {
                 return false;
             }
@@ -114,30 +132,34 @@ final class DatagramGuard extends ReceiveChannelEndpoint
     {
         if (begin + MessageHeaderDecoder.ENCODED_LENGTH > end)
         {
-            // Padding is empty. A message that is cut inside its header would hide what it is.
-            return begin == end;
+            // A decoder would take the missing part of the header from the next frame.
+            return false;
         }
-        final int templateId =
-            buffer.getShort(begin + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-        if (ARCHIVE_STREAM_ID != streamId && !hasLengths(templateId))
+        final boolean isArchive = ARCHIVE_STREAM_ID == streamId;
+        final int templateId = unsignedShort(buffer, begin + MessageHeaderDecoder.templateIdEncodingOffset());
+        int unreadFields = (isArchive ? VariableFields.ARCHIVE : VariableFields.CLUSTER)
+            .count(templateId, unsignedShort(buffer, begin + MessageHeaderDecoder.versionEncodingOffset()));
+        if (!isArchive && 0 == unreadFields)
         {
-            return true;
+            // A standby node's request has lengths inside a repeating group. Lockstep has no standby nodes.
+            return StandbySnapshotDecoder.TEMPLATE_ID != templateId;
         }
         if (WHOLE != (flags & WHOLE))
         {
             return false;
         }
-        final int blockLength =
-            buffer.getShort(begin + MessageHeaderDecoder.blockLengthEncodingOffset(), ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
-        long next = begin + MessageHeaderDecoder.ENCODED_LENGTH + blockLength;
+        long next = begin + MessageHeaderDecoder.ENCODED_LENGTH +
+            unsignedShort(buffer, begin + MessageHeaderDecoder.blockLengthEncodingOffset());
         while (next + Integer.BYTES <= end)
         {
             next += Integer.BYTES + (buffer.getInt((int)next, ByteOrder.LITTLE_ENDIAN) & UNSIGNED);
+            unreadFields--;
         }
-        return next == end && isZero(buffer, end, begin + BitUtil.align(end - begin, FRAME_ALIGNMENT));
+        // The decoder reads an omitted length from the bytes after the message: its alignment, then the next frame.
+        final int alignedEnd = BitUtil.align(end, FRAME_ALIGNMENT);
+        return next == end && end + unreadFields * Integer.BYTES <= alignedEnd && isZero(buffer, end, alignedEnd);
     }
 
-    /** Behind a message that leaves a length out, the decoder reads the padding as one. */
     private static boolean isZero(final DirectBuffer buffer, final int begin, final int end)
     {
         for (int i = begin; i < Math.min(end, buffer.capacity()); i++)
@@ -150,24 +172,8 @@ final class DatagramGuard extends ReceiveChannelEndpoint
         return true;
     }
 
-    /**
-     * Requests that consist of fixed fields, then of bytes with their length in front. The last one does not, but comes
-     * from standby nodes, and there are none.
-     */
-    private static boolean hasLengths(final int templateId)
+    private static int unsignedShort(final DirectBuffer buffer, final int offset)
     {
-        switch (templateId)
-        {
-            case SessionConnectRequestDecoder.TEMPLATE_ID:
-            case ChallengeResponseDecoder.TEMPLATE_ID:
-            case AdminRequestDecoder.TEMPLATE_ID:
-            case BackupQueryDecoder.TEMPLATE_ID:
-            case HeartbeatRequestDecoder.TEMPLATE_ID:
-            case StandbySnapshotDecoder.TEMPLATE_ID:
-                return true;
-
-            default:
-                return false;
-        }
+        return Short.toUnsignedInt(buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN));
     }
 }

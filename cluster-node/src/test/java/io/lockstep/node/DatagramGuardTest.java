@@ -12,6 +12,8 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -41,6 +43,7 @@ class DatagramGuardTest
     {
         datagram.putInt(offset, BODY + bodyLength, ByteOrder.LITTLE_ENDIAN);
         datagram.putByte(offset + DataHeaderFlyweight.FLAGS_FIELD_OFFSET, flags);
+        datagram.putByte(offset + DataHeaderFlyweight.TYPE_FIELD_OFFSET, (byte)DataHeaderFlyweight.HDR_TYPE_DATA);
         return offset + BODY + bodyLength;
     }
 
@@ -99,6 +102,55 @@ class DatagramGuardTest
         assertTrue(DatagramGuard.isSound(INGRESS, datagram, frame(second, length, WHOLE)));
         assertFalse(DatagramGuard.isSound(INGRESS, datagram, frame(second, length - 1, WHOLE)));
         assertTrue(DatagramGuard.isSound(7, datagram, frame(second, length - 1, WHOLE)), "another stream");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "96, DATA, 64, false", "64, DATA, 64, true", "65, DATA, 64, false", "2147483647, DATA, 64, false",
+        "-64, DATA, 64, false", "31, DATA, 64, false", "0, DATA, 64, false", "64, DATA, 72, false",
+        "96, DATA, 32, false", "32, DATA, 31, false", "96, PAD, 32, true", "96, PAD, 64, true", "32, PAD, 32, true",
+        "2147483647, PAD, 32, false", "-64, PAD, 32, false"})
+    void shouldCheckTheLengthOfEveryFrameOfEveryStream(
+        final int claimed, final String type, final int sent, final boolean isSound)
+    {
+        for (final int streamId : new int[]{INGRESS, ARCHIVE, 7})
+        {
+            for (final int offset : new int[]{0, 64})
+            {
+                datagram.setMemory(0, datagram.capacity(), (byte)0);
+                frame(0, 32, (byte)0);
+                frame(offset, claimed - BODY, (byte)0);
+                datagram.putByte(offset + DataHeaderFlyweight.TYPE_FIELD_OFFSET, (byte)("PAD".equals(type) ? 0 : 1));
+                assertEquals(
+                    isSound, DatagramGuard.isSound(streamId, datagram, offset + sent), streamId + " at " + offset);
+            }
+        }
+    }
+
+    @Test
+    void shouldPassAHeartbeat()
+    {
+        frame(0, -BODY, WHOLE);
+        assertTrue(DatagramGuard.isSound(INGRESS, datagram, BODY));
+    }
+
+    @Test
+    void shouldDropAnEmptyRequestButNotEmptyPadding()
+    {
+        assertFalse(DatagramGuard.isSound(INGRESS, datagram, frame(0, 0, WHOLE)));
+        datagram.putByte(DataHeaderFlyweight.TYPE_FIELD_OFFSET, (byte)DataHeaderFlyweight.HDR_TYPE_PAD);
+        assertTrue(DatagramGuard.isSound(INGRESS, datagram, BODY));
+    }
+
+    @Test
+    void shouldDropARequestWhoseOmittedLengthWouldBeReadFromTheNextFrame()
+    {
+        challengeResponse();
+        final int blockLength = 24;
+        datagram.putShort(BODY, (short)blockLength, ByteOrder.LITTLE_ENDIAN);
+        final int next = frame(0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength, WHOLE);
+        datagram.putInt(next, 1 << 30, ByteOrder.LITTLE_ENDIAN);
+        assertFalse(DatagramGuard.isSound(INGRESS, datagram, next + BODY));
     }
 
     /** What the guard is for: Aeron takes memory for every byte that a request claims. */

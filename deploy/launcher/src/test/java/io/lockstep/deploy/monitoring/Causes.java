@@ -192,7 +192,7 @@ final class Causes
     /** A datagram that is lost by it is sent again, so the node goes on. */
     private void failNowAndThen()
     {
-        final String text = "        return isSound(header.streamId(), buffer, length) ?";
+        final String text = "        if (!isSound(header.streamId(), buffer, length))";
         exchange.restart(follower(), PlantedFault.plant("cluster-node", "io/lockstep/node/DatagramGuard.java", text,
             "        if (0 == System.nanoTime() % 100) { throw new IllegalStateException(\"planted\"); }\n" + text,
             folder("failing-node")));
