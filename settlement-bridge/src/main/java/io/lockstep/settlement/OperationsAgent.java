@@ -48,20 +48,21 @@ final class OperationsAgent extends Stoppable
                 while (!isStopped())
                 {
                     operations.poll(counts);
-                    if (operations.hasJoined())
+                    if (operations.isWorking())
                     {
                         status.running();
                     }
                 }
             }
-            catch (final Exception ex)
+            catch (final Exception | Error ex)
             {
+                // An Error, such as a codec's missing native library, would end the thread with its state RUNNING.
                 onFailure(ex);
             }
         }
     }
 
-    private void onFailure(final Exception ex)
+    private void onFailure(final Throwable ex)
     {
         if (!isStopped())
         {

@@ -239,7 +239,12 @@ public final class KafkaTopics
             settings.put(TopicConfig.SEGMENT_MS_CONFIG, WRITER_RETENTION_MS);
             return settings;
         }
-        if (!BALANCE_OPERATIONS.equals(topic))
+        if (BALANCE_OPERATIONS.equals(topic))
+        {
+            // The broker's size limit then applies to the expanded batch. Compressed, 30 KB can exceed a reader's heap.
+            settings.put(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed");
+        }
+        else
         {
             settings.put(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "CreateTime");
             settings.put(

@@ -24,8 +24,10 @@ import org.slf4j.LoggerFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,13 +49,18 @@ public final class BalanceOperations implements AutoCloseable
     private static final Duration CLOSE = Duration.ofSeconds(2);
     private static final int TIMEOUT_MS = 10_000;
     private static final int BUFFER_BYTES = 4 << 20;
+    /** An answer repeats at most this much of an unreadable record's key, so that the broker always accepts it. */
+    private static final int MAX_KEY_BYTES = 1_024;
 
     private final SettlementConfiguration configuration;
     private final CashDesk desk;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, KafkaProducer<byte[], byte[]>> producers = new HashMap<>();
     private final OperationReader reader = new OperationReader();
+    /** Assigned partitions that have neither had a record answered nor been seen without lag. */
+    private final Set<TopicPartition> unproven = new HashSet<>();
     private boolean hasJoined;
+    private boolean isWorking;
 
     /** A record of the topic and what becomes of it. */
     private record Task(
@@ -103,11 +110,18 @@ public final class BalanceOperations implements AutoCloseable
     }
 
     /**
-     * @return whether Kafka has told this process which partitions are its own.
+     * Joining the group proves nothing: the failure that closed the last instance may recur at the next record.
+     *
+     * @return true once every assigned partition has had a record answered, or has had none waiting.
      */
-    public boolean hasJoined()
+    public boolean isWorking()
     {
-        return hasJoined;
+        if (!isWorking && hasJoined)
+        {
+            unproven.removeIf((partition) -> 0 == consumer.currentLag(partition).orElse(1));
+            isWorking = unproven.isEmpty();
+        }
+        return isWorking;
     }
 
     /**
@@ -140,6 +154,7 @@ public final class BalanceOperations implements AutoCloseable
         tasks.forEach((partition, its) ->
         {
             answer(partition, its, records.nextOffsets().get(partition));
+            unproven.remove(partition);
             its.forEach((task) -> counts.add(task.answer()));
         });
     }
@@ -166,12 +181,17 @@ public final class BalanceOperations implements AutoCloseable
             final ConsumerRecord<byte[], byte[]> source = task.source();
             final BalanceOperation operation = null == task.pending() ? null : task.pending().operation;
             final byte[] key = null == operation ?
-                source.key() : Long.toString(operation.userId()).getBytes(StandardCharsets.US_ASCII);
+                truncated(source.key()) : Long.toString(operation.userId()).getBytes(StandardCharsets.US_ASCII);
             producer.send(new ProducerRecord<>(KafkaTopics.BALANCE_RESULTS, key, AnswerJson.encode(
                 source.partition(), source.offset(), task.requestId(), operation, task.answer())));
         }
         producer.sendOffsetsToTransaction(Map.of(partition, next), consumer.groupMetadata());
         producer.commitTransaction();
+    }
+
+    private static byte[] truncated(final byte[] key)
+    {
+        return null == key || key.length <= MAX_KEY_BYTES ? key : Arrays.copyOf(key, MAX_KEY_BYTES);
     }
 
     @Override
@@ -210,6 +230,7 @@ public final class BalanceOperations implements AutoCloseable
                 producers.put(partition, producer);
                 producer.initTransactions();
             }
+            unproven.addAll(partitions);
             hasJoined = true;
             warnOfLoss(partitions);
         }
@@ -231,6 +252,7 @@ public final class BalanceOperations implements AutoCloseable
         @Override
         public void onPartitionsRevoked(final Collection<TopicPartition> partitions)
         {
+            unproven.removeAll(partitions);
             closeProducers(partitions);
         }
     }

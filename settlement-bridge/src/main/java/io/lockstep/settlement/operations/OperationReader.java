@@ -31,8 +31,6 @@ final class OperationReader
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_.:/-]{1,36}");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[0-9]{1,19}");
 
-    private final JsonFactory json =
-        JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
     private final Map<String, String> data = new HashMap<>();
     private String type;
 
@@ -72,7 +70,7 @@ final class OperationReader
 
     private void parse(final byte[] value) throws UnreadableOperationException
     {
-        try (JsonParser parser = json.createParser(value))
+        try (JsonParser parser = newParser(value))
         {
             if (JsonToken.START_OBJECT != parser.nextToken())
             {
@@ -113,6 +111,15 @@ final class OperationReader
             // Such as bytes that are no characters.
             throw malformed("the record: must be JSON in UTF-8: " + abbreviated(ex.getMessage(), 3 * MAX_SHOWN));
         }
+    }
+
+    /** A factory caches the field names that its parsers meet, so a shared one would let records fill the heap. */
+    private static JsonParser newParser(final byte[] value) throws IOException
+    {
+        return JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .build().createParser(value);
     }
 
     private void parseData(final JsonParser parser) throws IOException

@@ -23,6 +23,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -186,6 +187,23 @@ class KafkaSinkTest
                 .configs(Map.of(TopicConfig.RETENTION_MS_CONFIG, "123456789")))).all().get();
             sink.open();
             assertEquals(kept, setting(admin, KafkaTopics.BALANCE_EVENTS, TopicConfig.RETENTION_MS_CONFIG));
+        }
+    }
+
+    @Test
+    void shouldHaveTheBrokerRejectAnOperationThatExpandsBeyondItsLimit() throws Exception
+    {
+        try (KafkaSink sink = new KafkaSink(configuration(), status, "test");
+            KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                KafkaClients.settings(configuration(), "compression.type", "gzip", "max.request.size", 8 << 20),
+                new ByteArraySerializer(), new ByteArraySerializer()))
+        {
+            sink.open();
+            assertEquals(
+                0, producer.send(new ProducerRecord<>(KafkaTopics.BALANCE_OPERATIONS, new byte[1_000])).get().offset());
+            assertInstanceOf(RecordTooLargeException.class, assertThrows(ExecutionException.class, () ->
+                producer.send(new ProducerRecord<>(KafkaTopics.BALANCE_OPERATIONS, new byte[4 << 20])).get())
+                .getCause());
         }
     }
 

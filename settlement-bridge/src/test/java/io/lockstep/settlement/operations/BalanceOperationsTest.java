@@ -8,12 +8,16 @@ import io.lockstep.testing.Await;
 import io.lockstep.testing.TestPrincipals;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +38,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A real broker and a real node: what becomes of records, whatever is repeated and whatever dies. */
@@ -43,6 +48,7 @@ class BalanceOperationsTest
     private static final long LAST_USER = (1L << 53) - 1;
     private static final long FIRST_USER = 100;
     private static final int PARTITIONS = 2;
+    private static final String TOPIC = "balance.operations";
 
     @TempDir
     private static Path directory;
@@ -56,6 +62,7 @@ class BalanceOperationsTest
     private KafkaConsumer<String, String> results;
     private BalanceOperations operations;
     private Exception failure;
+    private int largestAnswerBytes;
 
     @BeforeAll
     static void start() throws Exception
@@ -117,8 +124,12 @@ class BalanceOperationsTest
 
     private static String send(final int partition, final String value) throws Exception
     {
-        return partition + "@" + producer.send(
-            new ProducerRecord<>("balance.operations", partition, null, value)).get().offset();
+        return send(new ProducerRecord<>(TOPIC, partition, null, value));
+    }
+
+    private static String send(final ProducerRecord<String, String> source) throws Exception
+    {
+        return source.partition() + "@" + producer.send(source).get().offset();
     }
 
     private static String operation(
@@ -158,6 +169,8 @@ class BalanceOperationsTest
         }
         for (final ConsumerRecord<String, String> answer : results.poll(Duration.ZERO))
         {
+            largestAnswerBytes =
+                Math.max(largestAnswerBytes, answer.serializedKeySize() + answer.serializedValueSize());
             final String place = field(answer.value(), "partition") + "@" + field(answer.value(), "offset");
             assertEquals(null, answers.put(place, answer.value()), "answered twice: " + place);
         }
@@ -210,6 +223,68 @@ class BalanceOperationsTest
         assertEquals(Long.MAX_VALUE, exchange.available(LAST_USER, 4096));
         assertEquals(3, counts.applied());
         assertEquals(expected.size() - 2, counts.refused());
+    }
+
+    @Test
+    void shouldTakeTheNextRecordWhateverTheKeyValueHeadersOrTimeOfOne() throws Exception
+    {
+        exchange.createAccount(9);
+        final String huge = "k".repeat(1_048_400);
+        final String untimed = operation("TransferIn", "t", 9, 1, 1).replaceFirst(",\"timestamp\":\\d+", "");
+        final Map<String, String> codes = new TreeMap<>();
+        codes.put(send(new ProducerRecord<>(TOPIC, 0, huge, "x")), "MALFORMED_MESSAGE");
+        codes.put(send(new ProducerRecord<>(TOPIC, 0, huge, null)), "MALFORMED_MESSAGE");
+        codes.put(send(0, huge), "MALFORMED_MESSAGE");
+        codes.put(send(0, "[".repeat(1_000_000)), "MALFORMED_MESSAGE");
+        codes.put(send(0, "{\"a\":" + "[".repeat(1_000_000)), "MALFORMED_MESSAGE");
+        codes.put(send(0, operation("TransferIn", "\\u0001".repeat(170_000), 9, 1, 1)), "INVALID_REQUEST_ID");
+        codes.put(send(new ProducerRecord<>(TOPIC, 0, 1L, "9", untimed)), "STALE_REQUEST");
+        codes.put(send(0, untimed.replace("}}", ",\"timestamp\":9223372036854}}")), "STALE_REQUEST");
+        codes.put(send(new ProducerRecord<>(TOPIC, 0, "9", "x", List.of(new RecordHeader(huge, null)))),
+            "MALFORMED_MESSAGE");
+        codes.put(send(new ProducerRecord<>(TOPIC, 0, huge.substring(200), operation("TransferIn", "u", 9, 1, 5))),
+            "NONE");
+        awaitAnswers(codes.size());
+
+        codes.forEach((place, code) -> assertEquals(code, field(answers.get(place), "code"), answers.get(place)));
+        assertEquals(5, exchange.available(9, 1));
+        assertTrue(largestAnswerBytes < 2_048, "an answer of " + largestAnswerBytes + " bytes");
+    }
+
+    @Test
+    void shouldNotClaimToWorkWhileEveryAnswerFails() throws Exception
+    {
+        limitAnswerBytes(100);
+        send(0, "rubbish");
+        for (int round = 0; round < 2; round++)
+        {
+            failure = null;
+            Await.until("the answer fails", () ->
+            {
+                work();
+                assertFalse(null != operations && operations.isWorking());
+                return null != failure;
+            });
+        }
+
+        limitAnswerBytes(1 << 20);
+        awaitAnswers(1);
+        Await.until("it works", () ->
+        {
+            work();
+            return null != operations && operations.isWorking();
+        });
+    }
+
+    private static void limitAnswerBytes(final int bytes) throws Exception
+    {
+        try (Admin admin = Admin.create(KafkaClients.settings(configuration)))
+        {
+            admin.incrementalAlterConfigs(Map.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, "balance.operations.results"),
+                List.of(new AlterConfigOp(
+                new ConfigEntry("max.message.bytes", Integer.toString(bytes)), AlterConfigOp.OpType.SET)))).all().get();
+        }
     }
 
     /**

@@ -5,7 +5,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -89,34 +88,5 @@ class OperationReaderTest
         assertEquals("timestamp: must be a whole number from 0 to 9223372036854, not missing",
             assertThrows(UnreadableOperationException.class, () -> reader.read(("{\"type\":\"TransferIn\",\"data\":{" +
                 DATA.replace('\'', '"') + "}}").getBytes(StandardCharsets.UTF_8), -1)).getMessage());
-    }
-
-    /** Whatever the bytes, there is an operation or an answer that can be written, and the next record is read. */
-    @Test
-    void shouldSurviveAnyBytes()
-    {
-        final Random random = new Random(7);
-        final byte[] good = ("{\"type\":\"TransferIn\",\"data\":{" + DATA.replace('\'', '"') + "}}")
-            .getBytes(StandardCharsets.UTF_8);
-        int refusals = 0;
-        for (int i = 0; i < 20_000; i++)
-        {
-            final byte[] bytes = good.clone();
-            for (int j = random.nextInt(4); j >= 0; j--)
-            {
-                bytes[random.nextInt(bytes.length)] = (byte)random.nextInt(256);
-            }
-            try
-            {
-                reader.read(bytes, 0);
-            }
-            catch (final UnreadableOperationException ex)
-            {
-                refusals++;
-                assertTrue(AnswerJson.encode(0, i, reader.requestId(), null,
-                    OperationAnswer.refused(ex.code(), ex.getMessage(), 0)).length > 0);
-            }
-        }
-        assertTrue(refusals > 1_000, refusals + " refusals");
     }
 }

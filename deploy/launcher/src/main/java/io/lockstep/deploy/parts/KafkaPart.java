@@ -42,7 +42,8 @@ public final class KafkaPart
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config("kafka.properties");
         final JavaCommand java = new JavaCommand(JavaHomes.ours(), instance, Instance.KAFKA)
-            .options("-Xms64m", "-Xmx256m")
+            // As in Kafka's own scripts, a batch that expands beyond the heap fails its request and not the broker.
+            .options("-Xms64m", "-Xmx256m", "-XX:-ExitOnOutOfMemoryError")
             .quickCompiler()
             .classesFrom(Cache.archives(sources, instance), Instance.KAFKA, ClassArchives.hasTimeToWrite())
             .options(logging());
