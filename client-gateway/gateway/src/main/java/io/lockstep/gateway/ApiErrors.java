@@ -360,4 +360,17 @@ public final class ApiErrors
     {
         return new ApiException(400, code, message, detail, null);
     }
+
+    /**
+     * An address has as many connections as it may.
+     *
+     * @param limit of connections.
+     * @return the error.
+     */
+    public static ApiException tooManyConnections(final int limit)
+    {
+        return new ApiException(
+            429, -1003, "Too many connections; current limit is " + limit + " per IP address.",
+            "limit.connections.per.address: " + limit + " are in use", null).retryAfter(1);
+    }
 }

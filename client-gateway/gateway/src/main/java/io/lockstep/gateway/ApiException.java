@@ -10,6 +10,7 @@ import io.lockstep.sbe.common.RejectCode;
 public final class ApiException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
+    private static final int KEPT_CHARS = 300;
 
     private final int httpStatus;
     private final int code;
@@ -32,7 +33,7 @@ public final class ApiException extends RuntimeException
         super(message, null, false, false);
         this.httpStatus = httpStatus;
         this.code = code;
-        this.detail = detail;
+        this.detail = abbreviate(detail);
         this.reject = reject;
     }
 
@@ -90,5 +91,21 @@ public final class ApiException extends RuntimeException
     {
         retryAfterSeconds = seconds;
         return this;
+    }
+
+    /**
+     * Bound a text that may repeat a client's input. Both ends stay, for they name the field and the rule.
+     *
+     * @param text of an error; may be null.
+     * @return the text, without its middle when it is long.
+     */
+    public static String abbreviate(final String text)
+    {
+        if (null == text || text.length() <= 3 * KEPT_CHARS)
+        {
+            return text;
+        }
+        return text.substring(0, text.offsetByCodePoints(0, KEPT_CHARS)) + "..." +
+            text.substring(text.offsetByCodePoints(text.length(), -KEPT_CHARS));
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gateway;
 
+import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.AddressList;
 import io.lockstep.gateway.websocket.WebSocketLimits;
@@ -47,6 +48,8 @@ public final class GatewayConfiguration
         Rule.number(65_536, 1_073_741_824, "bytes"), "4194304", "behind which a slow reader is dropped");
     private static final Setting<Long> WEIGHT_PER_MINUTE = KEYS.add("limit.weight.per.minute",
         Rule.number(0, Integer.MAX_VALUE, ""), "100000000", "request weight of one address, 0 for any");
+    private static final Setting<Long> CONNECTIONS_PER_ADDRESS = KEYS.add("limit.connections.per.address",
+        Rule.number(0, 65_535, ""), "0", "most connections of one address, WebSockets included, 0 for any");
     private static final Setting<Long> ORDERS_PER_TEN_SECONDS = KEYS.add("limit.orders.per.10.seconds",
         Rule.number(0, Integer.MAX_VALUE, "orders"), "1000000", "new orders of one account, 0 for any");
     private static final Setting<Long> ORDERS_PER_DAY = KEYS.add("limit.orders.per.day",
@@ -85,7 +88,8 @@ public final class GatewayConfiguration
     private static final Setting<Long> REPLY_TIMEOUT_MS = KEYS.add(
         "cluster.reply.timeout.ms", Rule.number(100, 60_000, "ms"), "10000", "wait for the cluster's answer");
     private static final Setting<Long> MAX_IN_FLIGHT =
-        KEYS.add("cluster.max.in.flight", Rule.number(1, 65_536, "requests"), "1024", "most requests under way");
+        KEYS.add("cluster.max.in.flight", Rule.number(1, 65_536, "requests"), "1024",
+        "most orders in flight, and as many queries; cancels and halts have room of their own");
     private static final Setting<Long> MAX_WAIT_MS = KEYS.add("cluster.max.wait.ms",
         Rule.number(0, 60_000, "ms"), "100",
         "longest wait for the cluster that is put up with; when all wait longer, new orders are refused; 0 for any");
@@ -184,6 +188,11 @@ public final class GatewayConfiguration
     int maxConnections()
     {
         return values.getInt(MAX_CONNECTIONS);
+    }
+
+    ConnectionLimits connectionLimits()
+    {
+        return new ConnectionLimits(maxConnections(), values.getInt(CONNECTIONS_PER_ADDRESS), maxBodyBytes());
     }
 
     int maxBodyBytes()

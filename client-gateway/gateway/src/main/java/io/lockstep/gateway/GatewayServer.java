@@ -123,8 +123,7 @@ public final class GatewayServer implements AutoCloseable
                 configuration.watchedProcesses(), metricsText, fileExecutor, epochMicros));
             server = new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), configuration.eventLoops(),
-                configuration.maxConnections(), configuration.maxBodyBytes(),
-                gate, tls, webSockets);
+                configuration.connectionLimits(), gate, tls, webSockets);
         }
         catch (final RuntimeException ex)
         {

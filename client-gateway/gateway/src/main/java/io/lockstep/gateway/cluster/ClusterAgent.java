@@ -1,9 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeListener;
-import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
-import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.security.TimeWindow;
 import io.lockstep.metrics.Histogram;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -29,25 +27,35 @@ import java.util.function.LongSupplier;
  * <p>
  * What a client has been told, it can read: the agent remembers the highest eventSeq that any outcome carried and runs
  * a read only when the model is there and at the boundary of a command.
+ * <p>
+ * Reads get a bounded share of each duty cycle, so a backlog of them delays neither commands, nor the session's
+ * keep-alives, nor the events.
  */
 public final class ClusterAgent implements Agent, ClusterPort
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterAgent.class);
     private static final int REQUEST_LIMIT = 64;
+    private static final long READ_BUDGET_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    /** The wait of a cancel or a halt for room to be sent. Its recvWindow is usually over first. */
+    private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long ADMIN_LINE = Long.MIN_VALUE;
+    private static final long HALT_LINE = Long.MIN_VALUE + 1;
     private static final long ALIVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MAX_AGE_MS = 5_000;
+    private static final String NO_ROOM = "the cluster takes no commands just now";
 
     private final ModelFeed feed = new ModelFeed();
     private final CommandAnswers answers = new CommandAnswers(feed.model(), this::finish);
     private final ManyToOneConcurrentArrayQueue<PendingRequest> queue;
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
-    /** Those of {@link #unsent} that had to wait in this round. */
-    private final LongHashSet waitingAccounts = new LongHashSet();
-    private final Deque<PendingRequest> waitingReads = new ArrayDeque<>();
-    private final AtomicInteger inFlight = new AtomicInteger();
+    /** The lines of {@link #unsent} that had to wait in this round. */
+    private final LongHashSet waitingLines = new LongHashSet();
+    /** Reads that belong to an order or a cancel. They do not queue behind queries. */
+    private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
+    private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
     private final Histogram commandDurations = new Histogram();
     private final WaitingLine waitingLine;
-    private final int maxInFlight;
+    private final AdmissionControl admission;
     private final long sendTimeoutNs;
     private final long readTimeoutNs;
     private final NanoClock clock;
@@ -61,7 +69,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     /**
      * An agent; {@link #attach} it before it runs.
      *
-     * @param maxInFlight   requests under way at most.
+     * @param maxInFlight   orders in flight at most, and as many queries.
      * @param maxWaitNs     for the cluster's answer; with more to do, new commands are refused. 0 for any.
      * @param sendTimeoutNs how long a command may wait for room to be sent, nanoseconds.
      * @param readTimeoutNs how long a read may wait for the model, nanoseconds.
@@ -76,13 +84,13 @@ public final class ClusterAgent implements Agent, ClusterPort
         final NanoClock clock,
         final LongSupplier epochMicros)
     {
-        this.maxInFlight = maxInFlight;
         this.waitingLine = new WaitingLine(maxInFlight, maxWaitNs);
+        this.admission = new AdmissionControl(maxInFlight, waitingLine);
         this.sendTimeoutNs = sendTimeoutNs;
         this.readTimeoutNs = readTimeoutNs;
         this.clock = clock;
         this.epochMicros = epochMicros;
-        this.queue = new ManyToOneConcurrentArrayQueue<>(maxInFlight);
+        this.queue = new ManyToOneConcurrentArrayQueue<>(AdmissionControl.totalCapacity(maxInFlight));
         this.lastCycleNs = clock.nanoTime();
     }
 
@@ -142,7 +150,8 @@ public final class ClusterAgent implements Agent, ClusterPort
         work += feed.poll();
         feed.track(nowNs, answers.seenEventSeq(), answers.isProbed());
         work += answers.finishWaiting(feed.eventSeq(), nowNs, readTimeoutNs);
-        work += runReads(nowNs);
+        work += runReads(commandReads, nowNs);
+        work += runReads(queryReads, nowNs);
         return work;
     }
 
@@ -153,7 +162,8 @@ public final class ClusterAgent implements Agent, ClusterPort
         isConnected = false;
         unsent.forEach(this::refuse);
         answers.abandon("the gateway is stopping");
-        waitingReads.forEach(this::timeOutRead);
+        commandReads.forEach(this::timeOutRead);
+        queryReads.forEach(this::timeOutRead);
         queue.drain((request) ->
         {
             if (request.isRead())
@@ -177,17 +187,23 @@ public final class ClusterAgent implements Agent, ClusterPort
     @Override
     public boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
     {
-        // Whoever wants out of the market is let through, now or by a countdown. So are administrators.
-        final boolean isUrgent =
-            command instanceof CancelOrder || command instanceof MassCancel || command instanceof PlainCommand;
-        return isConnected && (!isBusy() || isUrgent) &&
-            enqueue(PendingRequest.of(command, listener, expiresAtUs, clock.nanoTime()));
+        return submit(new Requester(Lane.TRADE, command.accountId()), command, expiresAtUs, listener);
+    }
+
+    @Override
+    public boolean submit(
+        final Requester requester,
+        final ClusterCommand command,
+        final long expiresAtUs,
+        final Consumer<Outcome> listener)
+    {
+        return isConnected && enqueue(PendingRequest.of(requester, command, listener, expiresAtUs, clock.nanoTime()));
     }
 
     @Override
     public boolean isBusy()
     {
-        return inFlight.get() >= waitingLine.limit();
+        return admission.trading() >= waitingLine.limit();
     }
 
     @Override
@@ -232,7 +248,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         final long behindNs = feed.behindSinceNs();
         final long ageMs = 0 == behindNs ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(nowNs - behindNs));
         return new ClusterStatus(
-            isAlive, isConnected, notReady(isAlive, ageMs), feed.eventSeq(), ageMs, inFlight.get(),
+            isAlive, isConnected, notReady(isAlive, ageMs), feed.eventSeq(), ageMs, admission.total(),
             feed.versionGaps(), feed.neededEventSeq());
     }
 
@@ -259,13 +275,13 @@ public final class ClusterAgent implements Agent, ClusterPort
 
     private boolean enqueue(final PendingRequest request)
     {
-        if (isClosed)
+        if (isClosed || !admission.tryAcquire(request))
         {
             return false;
         }
-        if (inFlight.incrementAndGet() > maxInFlight || !queue.offer(request))
+        if (!queue.offer(request))
         {
-            inFlight.decrementAndGet();
+            admission.release(request);
             return false;
         }
         LockSupport.unpark(thread);
@@ -285,7 +301,8 @@ public final class ClusterAgent implements Agent, ClusterPort
             taken++;
             if (request.isRead())
             {
-                waitingReads.addLast(request);
+                request.seenEventSeq = answers.seenEventSeq();
+                (Lane.QUERY == request.requester.lane() ? queryReads : commandReads).addLast(request);
             }
             else if (!unsent.isEmpty() || !send(request, nowNs))
             {
@@ -301,7 +318,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         final int before = unsent.size();
         if (0 != before)
         {
-            waitingAccounts.clear();
+            waitingLines.clear();
             unsent.removeIf((request) -> sendInTurn(request, nowNs));
         }
         return before - unsent.size();
@@ -309,17 +326,41 @@ public final class ClusterAgent implements Agent, ClusterPort
 
     private boolean sendInTurn(final PendingRequest request, final long nowNs)
     {
-        final long accountId = request.command.accountId();
-        if (waitingAccounts.contains(accountId))
+        final long line = lineOf(request);
+        if (waitingLines.contains(line))
         {
-            return false;
+            return giveUpIfOverdue(request, nowNs);
         }
         final boolean isDone = send(request, nowNs);
         if (!isDone)
         {
-            waitingAccounts.add(accountId);
+            waitingLines.add(line);
         }
         return isDone;
+    }
+
+    /** The kill switch and the countdown are outside of the account's order window, so they do not wait for it. */
+    private static long lineOf(final PendingRequest request)
+    {
+        final long accountId = request.command.accountId();
+        return switch (request.requester.lane())
+        {
+            case HALT -> HALT_LINE;
+            case ADMIN -> ADMIN_LINE;
+            default -> request.command instanceof PlainCommand ? -accountId : accountId;
+        };
+    }
+
+    private boolean giveUpIfOverdue(final PendingRequest request, final long nowNs)
+    {
+        final Lane lane = request.requester.lane();
+        final long timeoutNs = Lane.CANCEL == lane || Lane.HALT == lane ? URGENT_SEND_TIMEOUT_NS : sendTimeoutNs;
+        if (nowNs - request.submittedNs < timeoutNs)
+        {
+            return false;
+        }
+        finish(request, Outcome.of(Outcome.Kind.NOT_SENT, NO_ROOM));
+        return true;
     }
 
     /** Returns false when it has to wait for room. */
@@ -339,11 +380,11 @@ public final class ClusterAgent implements Agent, ClusterPort
                 answers.await(correlationId, request);
                 return true;
             }
-            if (ClusterLink.BACK_PRESSURED == correlationId && nowNs - request.submittedNs < sendTimeoutNs)
+            if (ClusterLink.BACK_PRESSURED == correlationId)
             {
-                return false;
+                return giveUpIfOverdue(request, nowNs);
             }
-            finish(request, Outcome.of(Outcome.Kind.NOT_SENT, "the cluster takes no commands just now"));
+            finish(request, Outcome.of(Outcome.Kind.NOT_SENT, NO_ROOM));
         }
         catch (final IllegalArgumentException ex)
         {
@@ -364,24 +405,28 @@ public final class ClusterAgent implements Agent, ClusterPort
         }
     }
 
-    private int runReads(final long nowNs)
+    private int runReads(final Deque<PendingRequest> reads, final long nowNs)
     {
-        // The stream may rest inside of a command until another node is found: reads give up in time all the same.
-        final boolean isReadable =
-            feed.model().isAtCommandBoundary() && feed.eventSeq() >= answers.seenEventSeq();
-        int done = 0;
-        while (!waitingReads.isEmpty())
+        if (reads.isEmpty())
         {
-            final PendingRequest request = waitingReads.peekFirst();
+            return 0;
+        }
+        final long deadlineNs = clock.nanoTime() + READ_BUDGET_NS;
+        int done = 0;
+        while (!reads.isEmpty() && (0 == done || clock.nanoTime() - deadlineNs < 0))
+        {
+            final PendingRequest request = reads.peekFirst();
+            // The stream may rest inside of a command until another node is found: reads give up in time all the same.
+            final boolean isReadable = feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
             if (!isReadable && null == feed.fault() && nowNs - request.submittedNs < readTimeoutNs)
             {
                 break;
             }
-            waitingReads.removeFirst();
+            reads.removeFirst();
             done++;
             if (isReadable)
             {
-                inFlight.decrementAndGet();
+                admission.release(request);
                 guarded(() -> request.query.onModel(feed.model()));
             }
             else
@@ -394,18 +439,18 @@ public final class ClusterAgent implements Agent, ClusterPort
 
     private void timeOutRead(final PendingRequest request)
     {
-        inFlight.decrementAndGet();
+        admission.release(request);
         guarded(request.query::onTimeout);
     }
 
     private void finish(final PendingRequest request, final Outcome outcome)
     {
-        inFlight.decrementAndGet();
+        admission.release(request);
         final long durationNs = clock.nanoTime() - request.submittedNs;
         if (Outcome.Kind.APPLIED == outcome.kind() || Outcome.Kind.REJECTED == outcome.kind())
         {
             commandDurations.record(durationNs);
-            waitingLine.onAnswer(durationNs, inFlight.get(), clock.nanoTime());
+            waitingLine.onAnswer(durationNs, admission.trading(), clock.nanoTime());
         }
         CommandLog.write(request.command, outcome, durationNs);
         guarded(() -> request.listener.accept(outcome));

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 public final class ClusterConnection implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterConnection.class);
+    private static final int MAX_CLIENT_IN_FLIGHT = 65_536;
 
     private final MediaDriver driver;
     private final AgentRunner runner;
@@ -73,7 +74,9 @@ public final class ClusterConnection implements AutoCloseable
                 .errorHandler(errorHandler)
                 .replyTimeoutNs(TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()))
                 .connectTimeoutNs(0)
-                .maxInFlight(settings.maxInFlight() + 1));
+                // Every lane and the probe fit, so a full table never holds a cancel back.
+                .maxInFlight(Math.min(
+                    AdmissionControl.totalCapacity(settings.maxInFlight()) + 1, MAX_CLIENT_IN_FLIGHT)));
             final ExchangeClient session = client;
             final ModelLoader loader = new ModelLoader(
                 settings.modelFile(), new ClusterSnapshots(settings, driver.aeronDirectoryName(), key)::newest,

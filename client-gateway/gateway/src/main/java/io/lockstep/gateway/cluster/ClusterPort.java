@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 public interface ClusterPort
 {
     /**
-     * Send a command.
+     * Send a command in the lane of orders.
      *
      * @param command     to send.
      * @param expiresAtUs microseconds since the epoch after which it must not be sent any more.
@@ -17,6 +17,24 @@ public interface ClusterPort
      * @return false when there is no session or too much is under way: nothing was sent and the listener is not called.
      */
     boolean submit(ClusterCommand command, long expiresAtUs, Consumer<Outcome> listener);
+
+    /**
+     * Send a command in the lane of the request that it serves.
+     *
+     * @param requester   of the command.
+     * @param command     to send.
+     * @param expiresAtUs microseconds since the epoch after which it must not be sent any more.
+     * @param listener    told the outcome once, on the cluster's thread.
+     * @return false when there is no session or the lane is full: nothing was sent and the listener is not called.
+     */
+    default boolean submit(
+        final Requester requester,
+        final ClusterCommand command,
+        final long expiresAtUs,
+        final Consumer<Outcome> listener)
+    {
+        return submit(command, expiresAtUs, listener);
+    }
 
     /**
      * Read the model once it holds everything that any outcome up to now has told of.

@@ -14,4 +14,14 @@ public interface ModelQuery
 
     /** The model did not get there in time. */
     void onTimeout();
+
+    /**
+     * The origin of the read.
+     *
+     * @return its lane and client.
+     */
+    default Requester requester()
+    {
+        return Requester.ANONYMOUS;
+    }
 }

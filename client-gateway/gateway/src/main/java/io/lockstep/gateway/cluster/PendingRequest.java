@@ -7,24 +7,27 @@ import java.util.function.Consumer;
 /** A command or a read on its way through the agent. Only the agent's thread touches it once it is taken. */
 final class PendingRequest
 {
+    final Requester requester;
     final ClusterCommand command;
     final Consumer<Outcome> listener;
     final ModelQuery query;
     final long expiresAtUs;
     final long submittedNs;
     final List<FillReport> fills = new ArrayList<>(2);
-    /** The last event that was known when it was sent. */
+    /** The last event that was known when the command was sent, or when the read was taken. */
     long seenEventSeq;
     OrderReport order;
     Outcome outcome;
 
     private PendingRequest(
+        final Requester requester,
         final ClusterCommand command,
         final Consumer<Outcome> listener,
         final ModelQuery query,
         final long expiresAtUs,
         final long submittedNs)
     {
+        this.requester = requester;
         this.command = command;
         this.listener = listener;
         this.query = query;
@@ -33,14 +36,18 @@ final class PendingRequest
     }
 
     static PendingRequest of(
-        final ClusterCommand command, final Consumer<Outcome> listener, final long expiresAtUs, final long nowNs)
+        final Requester requester,
+        final ClusterCommand command,
+        final Consumer<Outcome> listener,
+        final long expiresAtUs,
+        final long nowNs)
     {
-        return new PendingRequest(command, listener, null, expiresAtUs, nowNs);
+        return new PendingRequest(requester, command, listener, null, expiresAtUs, nowNs);
     }
 
     static PendingRequest of(final ModelQuery query, final long nowNs)
     {
-        return new PendingRequest(null, null, query, 0, nowNs);
+        return new PendingRequest(query.requester(), null, null, query, 0, nowNs);
     }
 
     boolean isRead()

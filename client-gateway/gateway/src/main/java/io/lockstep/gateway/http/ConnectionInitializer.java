@@ -30,18 +30,14 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
     ConnectionInitializer(
         final int maxConnections, final int maxBodyBytes, final RequestGate gate, final SslContext tls)
     {
-        this(maxConnections, maxBodyBytes, gate, tls, ConnectionUpgrade.NONE);
+        this(new ConnectionLimits(maxConnections, 0, maxBodyBytes), gate, tls, ConnectionUpgrade.NONE);
     }
 
     ConnectionInitializer(
-        final int maxConnections,
-        final int maxBodyBytes,
-        final RequestGate gate,
-        final SslContext tls,
-        final ConnectionUpgrade upgrade)
+        final ConnectionLimits limits, final RequestGate gate, final SslContext tls, final ConnectionUpgrade upgrade)
     {
-        this.connections = new OpenConnections(maxConnections);
-        this.maxBodyBytes = maxBodyBytes;
+        this.connections = new OpenConnections(limits.total(), limits.perAddress());
+        this.maxBodyBytes = limits.maxBodyBytes();
         this.gate = gate;
         this.tls = tls;
         this.upgrade = upgrade;
@@ -54,14 +50,15 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
         {
             channel.pipeline().addLast(tls.newHandler(channel.alloc()));
         }
+        final RequestHandler requests = new RequestHandler(gate, connections);
         channel.pipeline()
             .addLast(new HttpRequestDecoder(decoder))
             .addLast(new HttpResponseEncoder())
             .addLast(new RequestAggregator(maxBodyBytes))
             // Behind the aggregator, where only a whole request is a sign of life: one that trickles in is cut off.
             .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
-            .addLast(new UpgradeHandler(upgrade, connections))
-            .addLast(new RequestHandler(gate, connections));
+            .addLast(new UpgradeHandler(upgrade, connections, requests))
+            .addLast(requests);
         connections.add(channel);
     }
 }

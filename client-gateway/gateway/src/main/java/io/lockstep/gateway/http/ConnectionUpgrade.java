@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 public interface ConnectionUpgrade
 {
     /** Takes none. */
-    ConnectionUpgrade NONE = (context, request) -> Result.NOT_ASKED;
+    ConnectionUpgrade NONE = (context, request, roomCheck) -> Result.NOT_ASKED;
 
     /** What became of a request. */
     enum Result
@@ -23,9 +23,10 @@ public interface ConnectionUpgrade
     /**
      * Look at a request.
      *
-     * @param context  of the connection, to answer through and to put handlers behind.
-     * @param request  to look at; not to be released.
+     * @param context   of the connection, to answer through and to put handlers behind.
+     * @param request   to look at; not to be released.
+     * @param roomCheck throws an {@link io.lockstep.gateway.ApiException} if the connection may not be taken.
      * @return what became of it.
      */
-    Result take(ChannelHandlerContext context, FullHttpRequest request);
+    Result take(ChannelHandlerContext context, FullHttpRequest request, Runnable roomCheck);
 }

@@ -4,7 +4,6 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeys;
-import io.lockstep.gateway.security.Permission;
 
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -39,14 +38,6 @@ public final class GatewayRoutes
         final String venue,
         final LongSupplier epochMicros)
     {
-        // Who could read the account's listen key may still have it.
-        keys.whenVoid((key) ->
-        {
-            if (key.permits(Permission.READ))
-            {
-                listenKeys.close(key.accountId());
-            }
-        });
         final Router router = new Router();
         final RequestMeter meter = new RequestMeter(
             limits, () -> epochMicros.getAsLong() / 1_000, port::orderRates);
@@ -70,7 +61,7 @@ public final class GatewayRoutes
         new OrderChangeResource(port, orderParams, orders).addTo(router);
         new AmendmentResource(port).addTo(router);
         new AccountResource(port, history).addTo(router);
-        new ListenKeyResource(listenKeys).addTo(router);
+        new ListenKeyResource(listenKeys, keys).addTo(router);
         new AncestorResource(port, clientOrderIds, history).addTo(router);
         new TransferResource(port).addTo(router);
         new AdminResource(port).addTo(router);

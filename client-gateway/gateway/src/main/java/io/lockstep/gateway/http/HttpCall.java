@@ -1,6 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
@@ -71,6 +72,9 @@ public final class HttpCall
     private InetAddress address;
     private String reason;
     private IntConsumer answerListener;
+    private IntConsumer sizeListener;
+    private Requester requester = Requester.ANONYMOUS;
+    private RenderQueue renderQueue;
 
     /** How an error is written. */
     public enum ErrorStyle
@@ -97,6 +101,7 @@ public final class HttpCall
         part.signedAtNs = signedAtNs;
         part.expiresAtUs = expiresAtUs;
         part.answerTimes = answerTimes;
+        part.admitted(requester, renderQueue);
         return part;
     }
 
@@ -118,6 +123,12 @@ public final class HttpCall
     public long accountId()
     {
         return key.accountId();
+    }
+
+    /** The key that asks; null on an open route. */
+    ApiKey key()
+    {
+        return key;
     }
 
     /** Whether the key may do something. */
@@ -149,10 +160,33 @@ public final class HttpCall
         expiresAtUs = expiryUs;
     }
 
+    void admitted(final Requester origin, final RenderQueue queue)
+    {
+        requester = origin;
+        renderQueue = queue;
+    }
+
+    Requester requester()
+    {
+        return requester;
+    }
+
+    /** Reply with a number of rows. The renderer may run on another thread, so it must not touch the model. */
+    void render(final int rows, final Runnable renderer)
+    {
+        renderQueue.execute(requester, rows, () -> run(renderer));
+    }
+
     /** Have somebody told the status of the answer, just before it is sent. */
     void whenAnswered(final IntConsumer listener)
     {
         answerListener = listener;
+    }
+
+    /** Have the length of the answer reported, just before it is sent. */
+    void whenSized(final IntConsumer listener)
+    {
+        sizeListener = listener;
     }
 
     void cameFrom(final InetAddress client)
@@ -360,6 +394,10 @@ public final class HttpCall
             if (null != answerListener)
             {
                 answerListener.accept(httpStatus);
+            }
+            if (null != sizeListener)
+            {
+                sizeListener.accept(body.length());
             }
             sink.send(httpStatus, contentType, body);
         }

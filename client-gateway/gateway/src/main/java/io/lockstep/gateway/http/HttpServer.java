@@ -1,6 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
@@ -31,6 +32,9 @@ public final class HttpServer implements AutoCloseable
     private static final int BACKLOG = 1024;
     private static final long CLOSE_SECONDS = 5;
     private static final int MAX_ATTEMPTS = 10;
+    private static final int MIN_READ_BYTES = 2 * 1024;
+    /** Read from one connection before the others get their turn. It bounds the frames that are decoded in a row. */
+    private static final int MAX_READ_BYTES = 16 * 1024;
 
     private final EventLoopGroup group;
     private final List<Channel> servers;
@@ -55,7 +59,9 @@ public final class HttpServer implements AutoCloseable
         final RequestGate gate,
         final SslContext tls)
     {
-        this(hosts, port, eventLoops, maxConnections, maxBodyBytes, gate, tls, ConnectionUpgrade.NONE);
+        this(
+            hosts, port, eventLoops, new ConnectionLimits(maxConnections, 0, maxBodyBytes), gate, tls,
+            ConnectionUpgrade.NONE);
     }
 
     /**
@@ -64,8 +70,7 @@ public final class HttpServer implements AutoCloseable
      * @param hosts          to bind: addresses and names, separated by commas. Of a name all addresses are bound.
      * @param port           to bind, the same on each; 0 for any.
      * @param eventLoops     threads.
-     * @param maxConnections open at most; what comes beyond is closed.
-     * @param maxBodyBytes   of a request.
+     * @param limits         of the connections.
      * @param gate           that answers.
      * @param tls            for HTTPS; null for HTTP.
      * @param upgrade        that takes connections over.
@@ -74,8 +79,7 @@ public final class HttpServer implements AutoCloseable
         final String hosts,
         final int port,
         final int eventLoops,
-        final int maxConnections,
-        final int maxBodyBytes,
+        final ConnectionLimits limits,
         final RequestGate gate,
         final SslContext tls,
         final ConnectionUpgrade upgrade)
@@ -93,7 +97,10 @@ public final class HttpServer implements AutoCloseable
                     .option(ChannelOption.SO_REUSEADDR, true)
                     .childOption(ChannelOption.TCP_NODELAY, true)
                     .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                    .childHandler(new ConnectionInitializer(maxConnections, maxBodyBytes, gate, tls, upgrade)),
+                    .childOption(ChannelOption.RECVBUF_ALLOCATOR,
+                        new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
+                            .maxMessagesPerRead(1))
+                    .childHandler(new ConnectionInitializer(limits, gate, tls, upgrade)),
                 addresses, port);
         }
         catch (final RuntimeException ex)

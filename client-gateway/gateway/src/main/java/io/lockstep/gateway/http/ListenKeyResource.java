@@ -2,6 +2,8 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeys;
 import io.lockstep.gateway.security.Permission;
 
@@ -12,10 +14,13 @@ final class ListenKeyResource
     private static final String NAME = "listenKey";
 
     private final ListenKeys listenKeys;
+    private final ApiKeyFile keys;
 
-    ListenKeyResource(final ListenKeys listenKeys)
+    ListenKeyResource(final ListenKeys listenKeys, final ApiKeyFile keys)
     {
         this.listenKeys = listenKeys;
+        this.keys = keys;
+        keys.whenVoid(listenKeys::close);
     }
 
     void addTo(final Router router)
@@ -23,23 +28,33 @@ final class ListenKeyResource
         router.unsigned("POST", PATH, Permission.READ, (call) ->
         {
             call.params().requireAllRead();
-            call.reply(new JsonText().beginObject().field(NAME, listenKeys.open(call.accountId())).endObject());
+            call.reply(new JsonText().beginObject().field(NAME, open(call.key())).endObject());
         });
         router.unsigned("PUT", PATH, Permission.READ, (call) ->
         {
-            requireOwn(call);
-            listenKeys.open(call.accountId());
+            listenKeys.keepAlive(ownName(call));
             call.reply(new JsonText().beginObject().endObject());
         });
         router.unsigned("DELETE", PATH, Permission.READ, (call) ->
         {
-            requireOwn(call);
-            listenKeys.close(call.accountId());
+            listenKeys.close(ownName(call));
             call.reply(new JsonText().beginObject().endObject());
         });
     }
 
-    private void requireOwn(final HttpCall call)
+    private String open(final ApiKey key)
+    {
+        final String name = listenKeys.open(key);
+        // A revocation since the request was admitted has found no listen key to close.
+        if (key != keys.find(key.key()))
+        {
+            listenKeys.close(name);
+            throw ApiErrors.notPermitted("X-MBX-APIKEY: the key was revoked or changed");
+        }
+        return name;
+    }
+
+    private String ownName(final HttpCall call)
     {
         final String name = call.params().mandatory(NAME);
         call.params().requireAllRead();
@@ -47,5 +62,6 @@ final class ListenKeyResource
         {
             throw ApiErrors.noListenKey();
         }
+        return name;
     }
 }

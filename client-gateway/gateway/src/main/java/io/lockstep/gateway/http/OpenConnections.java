@@ -1,31 +1,57 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.limits.AddressLimits;
 import io.netty.channel.Channel;
 import io.netty.handler.timeout.IdleStateEvent;
 
-import java.util.Iterator;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * Bounds connections without letting idle ones lock everybody else out: at the limit the one that has rested longest
- * makes room for the one that comes. A connection rests while no whole request of it is being answered. Any thread.
+ * Bounds connections without letting idle ones lock everybody else out: at a limit the one that has rested longest
+ * makes room for the one that comes. A connection rests while no whole request of it is being answered. An address at
+ * its own limit evicts only its own connections. Any thread.
  */
 final class OpenConnections
 {
     private final Set<Channel> resting = new LinkedHashSet<>();
+    private final Map<Long, Client> byAddress = new HashMap<>();
+    private final Map<Channel, Client> byChannel = new HashMap<>();
     private final int limit;
-    private int count;
+    private final int limitPerAddress;
 
-    OpenConnections(final int limit)
+    /** The connections of one address. */
+    private static final class Client
+    {
+        private final Set<Channel> resting = new LinkedHashSet<>();
+        private final Set<Channel> busy = new HashSet<>();
+        private int count;
+    }
+
+    /** A limit per address of 0 is none. */
+    OpenConnections(final int limit, final int limitPerAddress)
     {
         this.limit = limit;
+        this.limitPerAddress = 0 == limitPerAddress ? Integer.MAX_VALUE : limitPerAddress;
+    }
+
+    /** Null when the channel is no socket. */
+    static InetAddress addressOf(final Channel channel)
+    {
+        return channel.remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
     }
 
     void add(final Channel channel)
     {
-        channel.closeFuture().addListener((future) -> remove(channel));
-        final Channel leaving = addAndChoose(channel);
+        final long address = AddressLimits.keyOf(addressOf(channel));
+        final Channel leaving = addAndChoose(channel, address);
+        channel.closeFuture().addListener((future) -> remove(channel, address));
         if (null != leaving)
         {
             // Its own thread decides: it may be answering a request by now.
@@ -33,35 +59,71 @@ final class OpenConnections
         }
     }
 
-    private synchronized Channel addAndChoose(final Channel channel)
+    private synchronized Channel addAndChoose(final Channel channel, final long address)
     {
-        resting.add(channel);
-        if (++count <= limit)
+        final Client client = byAddress.computeIfAbsent(address, (key) -> new Client());
+        byChannel.put(channel, client);
+        final Channel ownLongest =
+            ++client.count > limitPerAddress && !client.resting.isEmpty() ? client.resting.iterator().next() : null;
+        rest(channel, client);
+        final Channel leaving = null == ownLongest && byChannel.size() > limit ? resting.iterator().next() : ownLongest;
+        if (null != leaving)
         {
-            return null;
+            wake(leaving, byChannel.get(leaving));
         }
-        final Iterator<Channel> longestFirst = resting.iterator();
-        final Channel longest = longestFirst.next();
-        longestFirst.remove();
-        return longest;
+        return leaving;
+    }
+
+    /** Throws 429 when all the connections that the channel's address may have are in use. */
+    synchronized void requireRoom(final Channel channel)
+    {
+        final Client client = byChannel.get(channel);
+        if (null != client && client.busy.size() >= limitPerAddress)
+        {
+            throw ApiErrors.tooManyConnections(limitPerAddress);
+        }
     }
 
     synchronized void beginAnswer(final Channel channel)
     {
-        resting.remove(channel);
+        final Client client = byChannel.get(channel);
+        if (null != client)
+        {
+            wake(channel, client);
+            client.busy.add(channel);
+        }
     }
 
     synchronized void endAnswer(final Channel channel)
     {
-        if (channel.isOpen())
+        final Client client = byChannel.get(channel);
+        if (null != client)
         {
-            resting.add(channel);
+            client.busy.remove(channel);
+            rest(channel, client);
         }
     }
 
-    private synchronized void remove(final Channel channel)
+    private void rest(final Channel channel, final Client client)
+    {
+        resting.add(channel);
+        client.resting.add(channel);
+    }
+
+    private void wake(final Channel channel, final Client client)
     {
         resting.remove(channel);
-        count--;
+        client.resting.remove(channel);
+    }
+
+    private synchronized void remove(final Channel channel, final long address)
+    {
+        final Client client = byChannel.remove(channel);
+        wake(channel, client);
+        client.busy.remove(channel);
+        if (0 == --client.count)
+        {
+            byAddress.remove(address);
+        }
     }
 }

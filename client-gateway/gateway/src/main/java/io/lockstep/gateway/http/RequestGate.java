@@ -2,8 +2,11 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.json.JsonFields;
 import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.limits.AddressLimits;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.security.AddressList;
@@ -19,9 +22,9 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -40,6 +43,8 @@ public final class RequestGate
     private final LongSupplier epochMicros;
     private final BooleanSupplier isBusy;
     private final RequestCounts counts = new RequestCounts();
+    private final RenderQueue renderQueue = new RenderQueue();
+    private final UnsentAnswers unsentAnswers = new UnsentAnswers(UnsentAnswers.MAX_BYTES);
 
     /**
      * A request as it came over the wire.
@@ -147,11 +152,11 @@ public final class RequestGate
         call.cameFrom(request.address());
         call.run(() ->
         {
-            meter.begin(call, request.address());
+            meter.begin(call, request.address(), request.body().length > 0);
             final Router.Route route = router.find(request.method(), request.path());
             measured.route(route);
             call.errorStyle(route.errorStyle());
-            if (Permission.TRADE == route.permission() && "POST".equals(request.method()) && isBusy.getAsBoolean())
+            if (Permission.TRADE == route.permission() && Lane.TRADE == route.lane() && isBusy.getAsBoolean())
             {
                 // Before the signature, which costs more than all the rest.
                 throw ApiErrors.busy("too many requests under way");
@@ -170,8 +175,7 @@ public final class RequestGate
                 readParams(call.params(), request);
                 admit(call, route, key);
             }
-            meter.weigh(call, request.address());
-            route.handler().handle(call);
+            handle(call, route);
         });
     }
 
@@ -188,7 +192,7 @@ public final class RequestGate
         call.cameFrom(request.address());
         call.run(() ->
         {
-            meter.begin(call, request.address());
+            meter.begin(call, request.address(), true);
             final Router.Route route = router.find(request.method(), request.path());
             measured.route(route);
             call.answerTimes(AnswerTimes.of(request.timeUnit()));
@@ -198,9 +202,28 @@ public final class RequestGate
                 admit(call, route, route.isSigned() ?
                     current(request.signer().get()) : find(request.apiKey(), request.address()));
             }
-            meter.weigh(call, request.address());
-            route.handler().handle(call);
+            handle(call, route);
         });
+    }
+
+    private void handle(final HttpCall call, final Router.Route route)
+    {
+        meter.weigh(call, call.address());
+        final long clientId = null == call.key() ? -AddressLimits.keyOf(call.address()) : call.accountId();
+        call.admitted(new Requester(route.lane(), clientId), renderQueue);
+        call.whenSized((bytes) -> meter.chargeAnswer(call, bytes));
+        route.handler().handle(call);
+    }
+
+    /**
+     * Count traffic that no route answers, such as a WebSocket handshake. Beyond the limit this throws 429 or 418.
+     *
+     * @param address of the client; null when it is not held to limits.
+     * @param weight  of the traffic.
+     */
+    public void charge(final InetAddress address, final int weight)
+    {
+        meter.charge(address, weight);
     }
 
     /**
@@ -256,6 +279,16 @@ public final class RequestGate
         return counts;
     }
 
+    /**
+     * The answers that wait for their clients, over HTTP and WebSocket together.
+     *
+     * @return their ledger.
+     */
+    public UnsentAnswers unsentAnswers()
+    {
+        return unsentAnswers;
+    }
+
     /** Method and path of each route. */
     List<String> routes()
     {
@@ -286,11 +319,22 @@ public final class RequestGate
      */
     public ApiKey current(final ApiKey key)
     {
-        if (key != keys.find(key.key()))
+        if (!isCurrent(key))
         {
             throw ApiErrors.notPermitted("apiKey: was revoked or changed since the session was logged on");
         }
         return key;
+    }
+
+    /**
+     * Whether a key is still as it was.
+     *
+     * @param key as it was at the logon.
+     * @return false once it is revoked or changed.
+     */
+    public boolean isCurrent(final ApiKey key)
+    {
+        return key == keys.find(key.key());
     }
 
     private ApiKey find(final String apiKey, final InetAddress address)

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.http.RequestGate.RawRequest;
 import io.lockstep.gateway.json.JsonText;
 import io.netty.buffer.ByteBuf;
@@ -24,7 +25,6 @@ import io.netty.handler.timeout.IdleStateEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,6 +44,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     private final RequestGate gate;
     private final OpenConnections connections;
     private final Queue<Waiting> waiting = new ArrayDeque<>(4);
+    private final TurnQuota turn = new TurnQuota();
     private boolean isBusy;
     private boolean isServing;
     private boolean isClosing;
@@ -82,13 +83,15 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         @Override
         public void send(final int httpStatus, final String contentType, final String body)
         {
+            // Encoded by the thread that has rendered it, so a long answer costs the event loop no more than its write.
+            final ByteBuf content = AnswerBuffers.of(context, body.getBytes(StandardCharsets.UTF_8));
             if (context.executor().inEventLoop())
             {
-                write(context, asked, httpStatus, contentType, body, headers);
+                write(context, asked, httpStatus, contentType, content, headers);
             }
             else
             {
-                context.executor().execute(() -> write(context, asked, httpStatus, contentType, body, headers));
+                context.executor().execute(() -> write(context, asked, httpStatus, contentType, content, headers));
             }
         }
     }
@@ -143,10 +146,22 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
                 request.headers().get(TIME_UNIT),
                 request.headers().get(HttpHeaderNames.ACCEPT),
                 ByteBufUtil.getBytes(request.content()),
-                context.channel().remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null);
+                OpenConnections.addressOf(context.channel()));
             waiting.add(new Waiting(raw, HttpUtil.isKeepAlive(request), null));
         }
         serve(context);
+    }
+
+    /** Whether every request so far is answered, and more may come. */
+    boolean isIdle()
+    {
+        return !isBusy && !isClosing && waiting.isEmpty();
+    }
+
+    @Override
+    public void channelReadComplete(final ChannelHandlerContext context)
+    {
+        turn.onReadComplete();
     }
 
     @Override
@@ -194,19 +209,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
             return;
         }
         isServing = true;
-        while (!isBusy && !isClosing && !waiting.isEmpty() && context.channel().isWritable())
+        while (!isBusy && !isClosing && !waiting.isEmpty() && context.channel().isWritable() &&
+            turn.tryTake(context, () -> serve(context)))
         {
-            isBusy = true;
-            connections.beginAnswer(context.channel());
-            final Waiting next = waiting.remove();
-            if (null != next.refusal())
-            {
-                write(context, next, next.refusal().httpStatus, JSON, next.refusal().body, List.of());
-            }
-            else
-            {
-                gate.dispatch(next.request(), new Reply(context, next));
-            }
+            answer(context, waiting.remove());
         }
         isServing = false;
         if (isInputShut && !isBusy && waiting.isEmpty())
@@ -217,24 +223,51 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         context.channel().config().setAutoRead(waiting.size() < MAX_WAITING);
     }
 
+    private void answer(final ChannelHandlerContext context, final Waiting next)
+    {
+        isBusy = true;
+        try
+        {
+            connections.requireRoom(context.channel());
+            if (null != next.refusal())
+            {
+                gate.charge(OpenConnections.addressOf(context.channel()), 1);
+            }
+        }
+        catch (final ApiException ex)
+        {
+            new HttpCall("", "", new Params(), new Reply(context, new Waiting(next.request(), false, null))).fail(ex);
+            return;
+        }
+        connections.beginAnswer(context.channel());
+        if (null != next.refusal())
+        {
+            new Reply(context, next).send(next.refusal().httpStatus, JSON, next.refusal().body);
+        }
+        else
+        {
+            gate.dispatch(next.request(), new Reply(context, next));
+        }
+    }
+
     private void write(
         final ChannelHandlerContext context,
         final Waiting asked,
         final int httpStatus,
         final String contentType,
-        final String body,
+        final ByteBuf body,
         final List<String> headers)
     {
         isBusy = false;
         connections.endAnswer(context.channel());
-        final byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        final int length = body.readableBytes();
         // To HEAD the answer is the same without its body, length included.
-        final ByteBuf content = asked.isHead() ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(bytes);
+        final ByteBuf content = asked.isHead() ? body.clear() : body;
         final FullHttpResponse response = new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(httpStatus), content);
         response.headers()
             .set(HttpHeaderNames.CONTENT_TYPE, contentType)
-            .setInt(HttpHeaderNames.CONTENT_LENGTH, bytes.length)
+            .setInt(HttpHeaderNames.CONTENT_LENGTH, length)
             .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
             .set(HttpHeaderNames.CONNECTION, asked.isKept() ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
         if (asked.isKept())
@@ -254,6 +287,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
             response.headers().set(HttpHeaderNames.ALLOW, gate.allowedMethods(asked.request().path()));
         }
         final ChannelFuture written = context.writeAndFlush(response);
+        gate.unsentAnswers().track(written, length);
         if (asked.isKept())
         {
             serve(context);

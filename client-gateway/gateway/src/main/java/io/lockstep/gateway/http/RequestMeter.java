@@ -16,6 +16,9 @@ import java.util.function.Supplier;
 /** Holds requests against the limits, and tells clients how much they have used. Any thread. */
 final class RequestMeter
 {
+    /** A unit of weight pays for this much of an answer. */
+    static final int BYTES_PER_WEIGHT = 64 * 1024;
+
     private static final String HEADER = "X-MBX-";
     /** Free, for a balancer that is refused here would take the gateway for dead. */
     private static final Set<String> HEALTH_CHECKS = Set.of("/livez", "/readyz", "/status", "/metrics");
@@ -51,12 +54,33 @@ final class RequestMeter
         this.orderLimits = new OrderLimits(limits, clock);
     }
 
-    /** Every request but a health check costs something. An address that is null is not held to anything. */
-    void begin(final HttpCall call, final InetAddress address)
+    /** Every request but a health check without a body costs something. A null address is not held to anything. */
+    void begin(final HttpCall call, final InetAddress address, final boolean hasBody)
     {
-        if (null != address && !HEALTH_CHECKS.contains(call.path()))
+        if (null != address && (hasBody || !HEALTH_CHECKS.contains(call.path())))
         {
             tellWeight(call, addressLimits.use(address, 1));
+        }
+    }
+
+    void charge(final InetAddress address, final int weight)
+    {
+        if (null != address)
+        {
+            addressLimits.use(address, weight);
+        }
+    }
+
+    /** Add the weight of a long answer. It is sent all the same, and the next request meets the limit. */
+    void chargeAnswer(final HttpCall call, final int bytes)
+    {
+        if (bytes >= 2 * BYTES_PER_WEIGHT && null != call.address() && !HEALTH_CHECKS.contains(call.path()))
+        {
+            final int excess = bytes / BYTES_PER_WEIGHT - RequestWeights.of(call.method(), call.path(), call.params());
+            if (excess > 0)
+            {
+                tellWeight(call, addressLimits.add(call.address(), excess));
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.ModelQuery;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
@@ -109,7 +110,8 @@ abstract class Resource
     /** Send a command and go on whatever became of it; the reader replies, then or later. */
     final void submitThen(final HttpCall call, final ClusterCommand command, final Consumer<Outcome> reader)
     {
-        if (!port.submit(command, call.expiresAtUs(), (outcome) -> call.run(() -> reader.accept(outcome))))
+        if (!port.submit(
+            call.requester(), command, call.expiresAtUs(), (outcome) -> call.run(() -> reader.accept(outcome))))
         {
             throw ApiErrors.busy(whyNot());
         }
@@ -189,6 +191,12 @@ abstract class Resource
             public void onTimeout()
             {
                 call.run(withoutModel);
+            }
+
+            @Override
+            public Requester requester()
+            {
+                return call.requester();
             }
         });
         if (!isAccepted)

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.http.HttpCall.ErrorStyle;
 import io.lockstep.gateway.security.Permission;
 
@@ -42,6 +43,23 @@ public final class Router
         String kind()
         {
             return null == permission ? "open" : permission.name().toLowerCase(Locale.ROOT);
+        }
+
+        Lane lane()
+        {
+            if (null == permission || Permission.READ == permission)
+            {
+                return Lane.QUERY;
+            }
+            return switch (name)
+            {
+                case "POST /api/v3/order/test" -> Lane.QUERY;
+                case "POST /api/v3/countdownCancelAll", "POST /api/v1/order/cancel" -> Lane.CANCEL;
+                case "POST /api/v1/admin/trading-halt", "POST /api/v1/admin/instrument-status",
+                    "POST /api/v1/admin/account-updates" -> Lane.HALT;
+                default -> Permission.ADMIN == permission ? Lane.ADMIN :
+                    name.startsWith("DELETE ") ? Lane.CANCEL : Lane.TRADE;
+            };
         }
     }
 

@@ -11,12 +11,14 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
 {
     private final ConnectionUpgrade upgrade;
     private final OpenConnections connections;
+    private final RequestHandler requests;
     private boolean isRefused;
 
-    UpgradeHandler(final ConnectionUpgrade upgrade, final OpenConnections connections)
+    UpgradeHandler(final ConnectionUpgrade upgrade, final OpenConnections connections, final RequestHandler requests)
     {
         this.upgrade = upgrade;
         this.connections = connections;
+        this.requests = requests;
     }
 
     @Override
@@ -29,7 +31,7 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
         }
         if (message instanceof FullHttpRequest request && request.decoderResult().isSuccess())
         {
-            switch (upgrade.take(context, request))
+            switch (offer(context, request))
             {
                 case TAKEN ->
                 {
@@ -54,5 +56,23 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
             }
         }
         context.fireChannelRead(message);
+    }
+
+    private ConnectionUpgrade.Result offer(final ChannelHandlerContext context, final FullHttpRequest request)
+    {
+        // Behind a request that is not answered yet, the handshake's answer would be taken for that one's.
+        if (!requests.isIdle())
+        {
+            return ConnectionUpgrade.Result.NOT_ASKED;
+        }
+        try
+        {
+            return upgrade.take(context, request, () -> connections.requireRoom(context.channel()));
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            request.release();
+            throw ex;
+        }
     }
 }

@@ -87,6 +87,22 @@ public final class AddressLimits
     }
 
     /**
+     * Count weight that has been spent already. Nothing is rejected.
+     *
+     * @param address that has asked.
+     * @param weight  to add.
+     * @return weight used in this minute.
+     */
+    public long add(final InetAddress address, final int weight)
+    {
+        final Usage usage = usages.computeIfAbsent(keyOf(address), (key) -> new Usage());
+        synchronized (usage)
+        {
+            return usage.weight.add(clock.time(), weight);
+        }
+    }
+
+    /**
      * What an address has used, also while it is banned.
      *
      * @param address to look up.
@@ -117,9 +133,18 @@ public final class AddressLimits
         throw ApiErrors.tooMuchWeight(weightPerMinute, usage.weight.secondsLeft(nowMs));
     }
 
-    /** An IPv6 client has a whole network of 64 bits to itself, so that counts as one address. */
-    private static long keyOf(final InetAddress address)
+    /**
+     * An IPv6 client has a whole network of 64 bits to itself, so that counts as one address.
+     *
+     * @param address of a client; null when it is not known.
+     * @return a number that is equal for addresses that count as one.
+     */
+    public static long keyOf(final InetAddress address)
     {
+        if (null == address)
+        {
+            return 0;
+        }
         final ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
         return address instanceof Inet6Address ? bytes.getLong() : Integer.toUnsignedLong(bytes.getInt());
     }

@@ -3,14 +3,19 @@ package io.lockstep.gateway.security;
 import org.agrona.concurrent.EpochClock;
 
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Names under which the owners of accounts read what happens to them. Whoever has the name can read, so it is long and
- * random. Each account has one at a time; it is good for an hour after it was last asked for. Any thread.
+ * random. Each API key has one at a time, so revoking a key ends no stream of another. It is good for an hour after it
+ * was last asked for. Any thread.
  */
 public final class ListenKeys
 {
@@ -20,12 +25,13 @@ public final class ListenKeys
     private static final int KEY_BYTES = 32;
 
     private final SecureRandom random = new SecureRandom();
-    private final Map<Long, ListenKey> byAccount = new ConcurrentHashMap<>();
-    private final Map<String, Long> accounts = new ConcurrentHashMap<>();
+    private final Map<ApiKey, String> names = new HashMap<>();
+    private final Map<String, ListenKey> byName = new ConcurrentHashMap<>();
+    private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private final EpochClock clock;
 
     /** Immutable. */
-    private record ListenKey(String name, long endMs)
+    private record ListenKey(ApiKey owner, long endMs)
     {
     }
 
@@ -40,23 +46,41 @@ public final class ListenKeys
     }
 
     /**
-     * The key of an account, which is good for another hour.
+     * Hear of listen keys that are closed before their time.
      *
-     * @param accountId whose.
-     * @return the key, a new one when there was none.
+     * @param listener called with the name, on whatever thread.
      */
-    public synchronized String open(final long accountId)
+    public void whenClosed(final Consumer<String> listener)
     {
-        final ListenKey known = byAccount.get(accountId);
-        final boolean isGood = null != known && clock.time() < known.endMs();
-        final String name = isGood ? known.name() : HexFormat.of().formatHex(randomBytes());
-        if (!isGood)
+        listeners.add(listener);
+    }
+
+    /**
+     * The listen key of an API key, which is good for another hour.
+     *
+     * @param owner that asks.
+     * @return the listen key, a new one when there was none.
+     */
+    public synchronized String open(final ApiKey owner)
+    {
+        final String known = names.get(owner);
+        if (null != known && ApiKey.NO_ACCOUNT == accountOf(known))
         {
-            close(accountId);
-            accounts.put(name, accountId);
+            close(known);
         }
-        byAccount.put(accountId, new ListenKey(name, clock.time() + LIFE_MS));
+        final String name = names.computeIfAbsent(owner, (key) -> HexFormat.of().formatHex(randomBytes()));
+        byName.put(name, new ListenKey(owner, clock.time() + LIFE_MS));
         return name;
+    }
+
+    /**
+     * Make a listen key good for another hour. Its owner stays.
+     *
+     * @param name of the listen key.
+     */
+    public synchronized void keepAlive(final String name)
+    {
+        byName.computeIfPresent(name, (key, known) -> new ListenKey(known.owner(), clock.time() + LIFE_MS));
     }
 
     private byte[] randomBytes()
@@ -67,16 +91,30 @@ public final class ListenKeys
     }
 
     /**
-     * End the key of an account.
+     * End the listen key of an API key, if it has one.
      *
-     * @param accountId whose.
+     * @param owner of the listen key.
      */
-    public synchronized void close(final long accountId)
+    public synchronized void close(final ApiKey owner)
     {
-        final ListenKey known = byAccount.remove(accountId);
+        if (names.containsKey(owner))
+        {
+            close(names.get(owner));
+        }
+    }
+
+    /**
+     * End a listen key.
+     *
+     * @param name of it.
+     */
+    public synchronized void close(final String name)
+    {
+        final ListenKey known = byName.remove(name);
         if (null != known)
         {
-            accounts.remove(known.name());
+            names.remove(known.owner());
+            listeners.forEach((listener) -> listener.accept(name));
         }
     }
 
@@ -88,9 +126,7 @@ public final class ListenKeys
      */
     public long accountOf(final String name)
     {
-        final Long accountId = accounts.get(name);
-        final ListenKey known = null == accountId ? null : byAccount.get(accountId);
-        return null != known && name.equals(known.name()) && clock.time() < known.endMs() ?
-            accountId : ApiKey.NO_ACCOUNT;
+        final ListenKey known = byName.get(name);
+        return null != known && clock.time() < known.endMs() ? known.owner().accountId() : ApiKey.NO_ACCOUNT;
     }
 }

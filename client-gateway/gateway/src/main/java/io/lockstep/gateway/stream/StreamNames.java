@@ -8,6 +8,7 @@ import io.lockstep.projection.Instrument;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Finds the topic behind a stream's name, such as btcusdt@trade, or behind a listen key. Any thread. */
@@ -54,6 +55,16 @@ public final class StreamNames
     public boolean hasEnded(final String name)
     {
         return isListenKey(name) && ApiKey.NO_ACCOUNT == listenKeys.accountOf(name);
+    }
+
+    /**
+     * Hear of listen keys that are closed before their time.
+     *
+     * @param listener called with the name, on whatever thread.
+     */
+    public void whenEnded(final Consumer<String> listener)
+    {
+        listenKeys.whenClosed(listener);
     }
 
     /**

@@ -3,19 +3,26 @@ package io.lockstep.gateway.websocket;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.http.AnswerBuffers;
 import io.lockstep.gateway.http.RequestGate;
+import io.lockstep.gateway.http.TurnQuota;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.Subscription;
+import io.lockstep.gateway.stream.Topic;
 import io.lockstep.gateway.websocket.ClientMessage.Value;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -30,6 +37,8 @@ final class ApiConnection extends Connection
     private static final String SUBSCRIPTION_ID = "subscriptionId";
     private static final int MAX_SUBSCRIPTIONS = 16;
     private static final int OK = 200;
+    /** Of the methods that no route answers. */
+    private static final int SESSION_WEIGHT = 2;
 
     private final RequestGate gate;
     private final LongSupplier epochMicros;
@@ -40,7 +49,13 @@ final class ApiConnection extends Connection
     private final ApiSession session;
     /** Who has made each subscription. */
     private final Map<String, ApiKey> readers = new HashMap<>();
+    /** Decoded already, and waiting for their turn. The socket is not read meanwhile. */
+    private final Queue<byte[]> waiting = new ArrayDeque<>();
+    private final TurnQuota turn = new TurnQuota();
     private final long connectedUs;
+    /** The subscription that ends with the logon; null when there is none. */
+    private String logonSubscriptionId;
+    private boolean isServing;
     private long authorizedUs;
     private int underWay;
     private int nextSubscriptionId;
@@ -63,7 +78,7 @@ final class ApiConnection extends Connection
         final InetAddress address,
         final boolean hasRateLimits)
     {
-        super(hub);
+        super(hub, (weight) -> gate.charge(address, weight));
         this.hub = hub;
         this.gate = gate;
         this.epochMicros = epochMicros;
@@ -75,68 +90,131 @@ final class ApiConnection extends Connection
     }
 
     @Override
-    void onKeyVoid(final ApiKey key)
+    void endKey(final ApiKey key)
     {
-        List.copyOf(readers.entrySet()).stream().filter((reader) -> key == reader.getValue()).forEach((reader) ->
+        context().executor().execute(() -> List.copyOf(readers.keySet()).stream()
+            .filter((subscriptionId) -> key == readers.get(subscriptionId)).forEach(this::end));
+    }
+
+    private void end(final String subscriptionId)
+    {
+        readers.remove(subscriptionId);
+        if (unsubscribe(subscriptionId))
         {
-            end(reader.getKey());
             send(JsonAnswer.of((json) ->
             {
-                json.writeNumberField(SUBSCRIPTION_ID, Integer.parseInt(reader.getKey()));
+                json.writeNumberField(SUBSCRIPTION_ID, Integer.parseInt(subscriptionId));
                 json.writeObjectFieldStart("event");
                 json.writeStringField("e", "eventStreamTerminated");
                 json.writeNumberField("E", time(epochMicros.getAsLong()));
                 json.writeEndObject();
             }));
-        });
-    }
-
-    /** Returns whether there was such a subscription. */
-    private boolean end(final String subscriptionId)
-    {
-        readers.remove(subscriptionId);
-        return unsubscribe(subscriptionId);
+        }
     }
 
     @Override
     void onPing()
     {
-        // Pings are free here.
+        // Only their weight limits them here.
     }
 
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext handlerContext)
     {
-        readOrWait();
+        serve();
     }
 
-    private void readOrWait()
+    @Override
+    public void channelReadComplete(final ChannelHandlerContext handlerContext)
     {
-        context().channel().config().setAutoRead(underWay < MAX_UNDER_WAY && context().channel().isWritable());
+        super.channelReadComplete(handlerContext);
+        turn.onReadComplete();
+    }
+
+    /** Requests that came before the end are still carried out: a client may cancel and leave. */
+    @Override
+    public void channelInactive(final ChannelHandlerContext handlerContext)
+    {
+        super.channelInactive(handlerContext);
+        serve();
     }
 
     @Override
     void onMessage(final byte[] bytes)
     {
-        underWay++;
-        readOrWait();
+        waiting.add(bytes);
+        serve();
+    }
+
+    /** A loop, because answers that come at once come from inside of it. */
+    private void serve()
+    {
+        if (isServing)
+        {
+            return;
+        }
+        isServing = true;
+        while (!waiting.isEmpty() && hasRoom() && turn.tryTake(context(), this::serve))
+        {
+            underWay++;
+            serve(waiting.remove());
+        }
+        isServing = false;
+        if (!isOver())
+        {
+            context().channel().config().setAutoRead(waiting.isEmpty() && hasRoom());
+        }
+    }
+
+    private boolean hasRoom()
+    {
+        return underWay < MAX_UNDER_WAY && (isOver() || context().channel().isWritable());
+    }
+
+    private void serve(final byte[] bytes)
+    {
         ClientMessage message = null;
         try
         {
-            message = ClientMessage.read(bytes);
-            handle(message);
+            message = read(bytes);
+            final ApiMethod method = ApiMethod.METHODS.get(message.method());
+            if (null == method)
+            {
+                charge(SESSION_WEIGHT);
+                handle(message);
+            }
+            else
+            {
+                dispatch(message, method);
+            }
         }
         catch (final ApiException ex)
         {
             refuse(message, ex);
         }
+    }
+
+    private ClientMessage read(final byte[] bytes)
+    {
+        try
+        {
+            return ClientMessage.read(bytes);
+        }
         catch (final IOException ex)
         {
-            refuse(null, ApiErrors.badRequest(
-                -1135, "Invalid JSON Request", "message: " + JsonAnswer.firstLine(ex)));
+            charge(1);
+            throw ApiErrors.badRequest(-1135, "Invalid JSON Request", "message: " + JsonAnswer.firstLine(ex));
         }
     }
 
+    private void dispatch(final ClientMessage message, final ApiMethod method)
+    {
+        gate.dispatch(
+            session.request(message, method),
+            (httpStatus, contentType, body) -> answer(message, httpStatus, JsonAnswer.raw(body)));
+    }
+
+    /** The methods that no route answers. */
     private void handle(final ClientMessage message)
     {
         if (null == message.method())
@@ -145,35 +223,46 @@ final class ApiConnection extends Connection
         }
         switch (message.method())
         {
-            case "session.logon" ->
-            {
-                session.logOn(session.proveInTime(message));
-                authorizedUs = epochMicros.getAsLong();
-                reply(message, this::writeSession);
-            }
-            case "session.logout" ->
-            {
-                session.logOut();
-                reply(message, this::writeSession);
-            }
-            case "session.status" -> reply(message, this::writeSession);
+            case "session.logon" -> changeLogon(message, session.proveInTime(message));
+            case "session.logout" -> changeLogon(message, null);
+            case "session.status" -> reply(message, (json) -> writeSession(json, !subscriptions().isEmpty()));
             case "session.subscriptions" -> reply(message, this::writeSubscriptions);
-            case "userDataStream.subscribe" -> subscribe(message, session.current());
+            case "userDataStream.subscribe" -> logonSubscriptionId = subscribe(message, session.current());
             case "userDataStream.subscribe.signature" -> subscribe(message, session.proveInTime(message));
             case "userDataStream.unsubscribe" -> unsubscribe(message);
-            default -> gate.dispatch(
-                session.request(message, ApiMethod.of(message.method())),
-                (httpStatus, contentType, body) -> answer(message, httpStatus, (json) -> json.writeRawValue(body)));
+            default -> throw ApiErrors.unsupported(404, "method: there is no " + message.method());
         }
     }
 
-    private void subscribe(final ClientMessage message, final ApiKey key)
+    /** The subscription of a logon ends with it. Those that were signed for go on. */
+    private void changeLogon(final ClientMessage message, final ApiKey key)
+    {
+        final boolean isEnding = key != session.key() && subscriptions().containsKey(logonSubscriptionId);
+        final boolean hasStream = subscriptions().size() > (isEnding ? 1 : 0);
+        session.logOn(key);
+        authorizedUs = epochMicros.getAsLong();
+        reply(message, (json) -> writeSession(json, hasStream));
+        if (isEnding)
+        {
+            end(logonSubscriptionId);
+        }
+    }
+
+    /** Returns the id of the subscription. */
+    private String subscribe(final ClientMessage message, final ApiKey key)
     {
         if (null == key)
         {
             throw ApiErrors.notPermitted("userDataStream.subscribe: session.logon comes first");
         }
         RequestGate.require(key, Permission.READ);
+        final Topic topic = hub.accountTopic(key.accountId(), timeUnit);
+        if (reads(topic))
+        {
+            throw ApiErrors.badRequest(
+                -2035, "User Data Stream subscription already active.",
+                "apiKey: this connection reads the account " + key.accountId() + " already");
+        }
         if (subscriptions().size() == MAX_SUBSCRIPTIONS)
         {
             throw ApiErrors.invalid("method", "a connection has at most " + MAX_SUBSCRIPTIONS + " subscriptions");
@@ -181,25 +270,21 @@ final class ApiConnection extends Connection
         final int subscriptionId = nextSubscriptionId++;
         readers.put(Integer.toString(subscriptionId), key);
         subscribe(Integer.toString(subscriptionId), new Subscription(
-            hub.accountTopic(key.accountId(), timeUnit), this,
-            "{\"" + SUBSCRIPTION_ID + "\":" + subscriptionId + ",\"event\":"));
+            topic, this, "{\"" + SUBSCRIPTION_ID + "\":" + subscriptionId + ",\"event\":"));
         reply(message, (json) ->
         {
             json.writeStartObject();
             json.writeNumberField(SUBSCRIPTION_ID, subscriptionId);
             json.writeEndObject();
         });
+        return Integer.toString(subscriptionId);
     }
 
     /** One of them, or all. */
     private void unsubscribe(final ClientMessage message)
     {
         final Value wanted = message.named().get(SUBSCRIPTION_ID);
-        if (null == wanted)
-        {
-            List.copyOf(subscriptions().keySet()).forEach(this::end);
-        }
-        else if (!end(wanted.text()))
+        if (null != wanted && !subscriptions().containsKey(wanted.text()))
         {
             throw ApiErrors.invalid(SUBSCRIPTION_ID, "there is no " + wanted.text());
         }
@@ -208,11 +293,12 @@ final class ApiConnection extends Connection
             json.writeStartObject();
             json.writeEndObject();
         });
+        (null == wanted ? List.copyOf(subscriptions().keySet()) : List.of(wanted.text())).forEach(this::end);
     }
 
-    private void writeSession(final JsonGenerator json) throws IOException
+    private void writeSession(final JsonGenerator json, final boolean hasStream) throws IOException
     {
-        final boolean isLoggedOn = null != session.key();
+        final boolean isLoggedOn = session.isLoggedOn();
         json.writeStartObject();
         json.writeStringField("apiKey", isLoggedOn ? session.key().key() : null);
         json.writeFieldName("authorizedSince");
@@ -227,7 +313,7 @@ final class ApiConnection extends Connection
         json.writeNumberField("connectedSince", time(connectedUs));
         json.writeBooleanField("returnRateLimits", hasRateLimits);
         json.writeNumberField("serverTime", time(epochMicros.getAsLong()));
-        json.writeBooleanField("userDataStream", !subscriptions().isEmpty());
+        json.writeBooleanField("userDataStream", hasStream);
         json.writeEndObject();
     }
 
@@ -273,20 +359,29 @@ final class ApiConnection extends Connection
                 json.writeRawValue(gate.usedLimits(address));
             }
         });
+        final ByteBuf buffer = AnswerBuffers.of(context(), bytes);
         if (context().executor().inEventLoop())
         {
-            answered(bytes);
+            answered(buffer);
         }
         else
         {
-            context().executor().execute(() -> answered(bytes));
+            context().executor().execute(() -> answered(buffer));
         }
     }
 
-    private void answered(final byte[] bytes)
+    private void answered(final ByteBuf answer)
     {
         underWay--;
-        send(bytes);
-        readOrWait();
+        if (isOver())
+        {
+            answer.release();
+        }
+        else
+        {
+            final int length = answer.readableBytes();
+            gate.unsentAnswers().track(context().writeAndFlush(new TextWebSocketFrame(answer)), length);
+        }
+        serve();
     }
 }

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.ApiErrors;
-
 import java.util.HashMap;
 import java.util.Map;
 
@@ -68,15 +66,5 @@ record ApiMethod(String httpMethod, String path)
     private static void add(final String name, final String httpMethod, final String route)
     {
         METHODS.put(name, new ApiMethod(httpMethod, "/api/v3/" + route));
-    }
-
-    static ApiMethod of(final String name)
-    {
-        final ApiMethod method = METHODS.get(name);
-        if (null == method)
-        {
-            throw ApiErrors.unsupported(404, "method: there is no " + name);
-        }
-        return method;
     }
 }

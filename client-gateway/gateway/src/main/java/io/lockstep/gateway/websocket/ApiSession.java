@@ -53,14 +53,16 @@ final class ApiSession
         return null == key ? null : gate.current(key);
     }
 
+    /** A logon ends with its key. */
+    boolean isLoggedOn()
+    {
+        return null != key && gate.isCurrent(key);
+    }
+
+    /** Null logs out. */
     void logOn(final ApiKey newKey)
     {
         key = newKey;
-    }
-
-    void logOut()
-    {
-        key = null;
     }
 
     NamedRequest request(final ClientMessage message, final ApiMethod method)

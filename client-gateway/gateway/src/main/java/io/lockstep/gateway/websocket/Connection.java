@@ -1,13 +1,17 @@
 package io.lockstep.gateway.websocket;
 
+import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.http.HangUp;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.Subscription;
+import io.lockstep.gateway.stream.Topic;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.TooLongFrameException;
@@ -22,9 +26,13 @@ import io.netty.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
 /**
  * One WebSocket connection. A client that does not read what it subscribed to is dropped, because its messages would
@@ -36,10 +44,16 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
     static final int PONG_SECONDS = 60;
     static final int LIFE_HOURS = 24;
 
+    /** A close frame has room for 123 bytes of reason, and the reasons are ASCII. */
+    private static final int MAX_REASON_CHARS = 123;
+    private static final int BANNED = 418;
     private static final Logger LOGGER = LoggerFactory.getLogger(Connection.class);
 
     private final StreamHub hub;
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
+    /** A topic may be subscribed to under several names. The first of them delivers it. */
+    private final Map<Topic, Set<Subscription>> byTopic = new HashMap<>();
+    private final IntConsumer meter;
     private ChannelHandlerContext context;
     private Future<?> nextPing;
     private Future<?> end;
@@ -47,9 +61,11 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
     /** The last words are said: nothing more is heard or told. */
     private boolean isOver;
 
-    Connection(final StreamHub hub)
+    /** The meter counts weight towards the limit of the client's address, and throws beyond it. */
+    Connection(final StreamHub hub, final IntConsumer meter)
     {
         this.hub = hub;
+        this.meter = meter;
     }
 
     /** A text or binary message has come whole. */
@@ -63,13 +79,59 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
     {
     }
 
-    /** An API key was revoked or changed: whoever reads by it may read no more. */
-    abstract void onKeyVoid(ApiKey key);
-
-    /** From any thread. */
-    final void endKey(final ApiKey key)
+    /** An API key was revoked or changed, so its streams end. From any thread. */
+    void endKey(final ApiKey key)
     {
-        context.executor().execute(() -> onKeyVoid(key));
+    }
+
+    /** A listen key was closed, so its stream ends. From any thread. */
+    void endListenKey(final String name)
+    {
+    }
+
+    /** Count weight; beyond the limit this throws 429 or 418. */
+    final void charge(final int weight)
+    {
+        meter.accept(weight);
+    }
+
+    /** A frame without an answer cannot be rejected with 429, so only a ban has an effect: it closes the connection. */
+    private void chargeFrame()
+    {
+        try
+        {
+            charge(1);
+        }
+        catch (final ApiException ex)
+        {
+            if (BANNED == ex.httpStatus())
+            {
+                close(WebSocketCloseStatus.POLICY_VIOLATION, "this address is banned; " + ex.detail());
+            }
+        }
+    }
+
+    /** Counts the fragments of a message, which the aggregator hides from this handler. */
+    final ChannelHandler fragmentMeter()
+    {
+        return new ChannelInboundHandlerAdapter()
+        {
+            @Override
+            public void channelRead(final ChannelHandlerContext meterContext, final Object message)
+            {
+                if (!isOver && message instanceof WebSocketFrame frame && !frame.isFinalFragment())
+                {
+                    chargeFrame();
+                }
+                meterContext.fireChannelRead(message);
+            }
+        };
+    }
+
+    /** Whether the connection is closing, and hears no more. */
+    final boolean isOver()
+    {
+        return isOver;
     }
 
     final ChannelHandlerContext context()
@@ -85,9 +147,12 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     final void subscribe(final String name, final Subscription subscription)
     {
-        if (null == subscriptions.putIfAbsent(name, subscription))
+        if (!isOver && null == subscriptions.putIfAbsent(name, subscription))
         {
-            hub.subscribe(subscription, context.executor());
+            final Set<Subscription> ofTopic =
+                byTopic.computeIfAbsent(subscription.topic(), (topic) -> new LinkedHashSet<>());
+            ofTopic.add(subscription);
+            hub.subscribe(ofTopic.iterator().next(), context.executor());
         }
     }
 
@@ -97,9 +162,25 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         final Subscription subscription = subscriptions.remove(name);
         if (null != subscription)
         {
+            final Set<Subscription> ofTopic = byTopic.get(subscription.topic());
+            ofTopic.remove(subscription);
+            if (ofTopic.isEmpty())
+            {
+                byTopic.remove(subscription.topic());
+            }
+            else
+            {
+                // First, so that the topic is never without a reader.
+                hub.subscribe(ofTopic.iterator().next(), context.executor());
+            }
             hub.unsubscribe(subscription, context.executor());
         }
         return null != subscription;
+    }
+
+    final boolean reads(final Topic topic)
+    {
+        return byTopic.containsKey(topic);
     }
 
     @Override
@@ -128,6 +209,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
     @Override
     public void channelInactive(final ChannelHandlerContext handlerContext)
     {
+        isOver = true;
         nextPing.cancel(false);
         end.cancel(false);
         unsubscribeAll();
@@ -137,6 +219,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
     {
         subscriptions.values().forEach((subscription) -> hub.unsubscribe(subscription, context.executor()));
         subscriptions.clear();
+        byTopic.clear();
     }
 
     @Override
@@ -161,17 +244,34 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         else if (frame instanceof PingWebSocketFrame)
         {
-            context.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
+            // RFC 6455 lets pongs be skipped. They must not pile up behind a client that does not read.
+            if (context.channel().isWritable())
+            {
+                context.write(new PongWebSocketFrame(frame.content().retain()));
+            }
             onPing();
+            chargeFrame();
         }
         else if (frame instanceof PongWebSocketFrame)
         {
+            // The pong that the gateway has asked for is free.
+            if (0 == pingsWithoutPong)
+            {
+                chargeFrame();
+            }
             pingsWithoutPong = 0;
         }
         else
         {
             onMessage(ByteBufUtil.getBytes(frame.content()));
         }
+    }
+
+    /** The pongs of one read go out in one write. */
+    @Override
+    public void channelReadComplete(final ChannelHandlerContext handlerContext)
+    {
+        context.flush();
     }
 
     @Override
@@ -262,7 +362,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
     {
         if (!isOver && context.channel().isActive())
         {
-            endWith(new CloseWebSocketFrame(status, reason));
+            endWith(new CloseWebSocketFrame(status, reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS))));
         }
     }
 

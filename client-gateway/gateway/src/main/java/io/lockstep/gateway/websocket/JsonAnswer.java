@@ -7,7 +7,9 @@ import io.lockstep.gateway.ApiException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 
 /** Writes answers. Stateless. */
 final class JsonAnswer
@@ -55,6 +57,17 @@ final class JsonAnswer
             throw new UncheckedIOException(ex);
         }
         return bytes.toByteArray();
+    }
+
+    /** A value that is JSON already. It goes past the generator, which fails on half of a surrogate pair. */
+    static Part raw(final String value)
+    {
+        return (json) ->
+        {
+            json.writeRawValue("");
+            json.flush();
+            ((OutputStream)json.getOutputTarget()).write(value.getBytes(StandardCharsets.UTF_8));
+        };
     }
 
     /** An error as HTTP writes it. */

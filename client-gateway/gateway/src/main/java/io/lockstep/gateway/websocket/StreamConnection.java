@@ -2,7 +2,6 @@ package io.lockstep.gateway.websocket;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.gateway.ApiException;
-import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNames;
 import io.lockstep.gateway.stream.Subscription;
@@ -14,7 +13,10 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
 /** A connection that reads streams and says which. Lives on its event loop. */
 final class StreamConnection extends Connection
@@ -29,6 +31,8 @@ final class StreamConnection extends Connection
     private final StreamNames names;
     private final TimeUnit timeUnit;
     private final WebSocketLimits limits;
+    /** The listen keys among the subscriptions, for other threads. */
+    private final Set<String> listenKeys = ConcurrentHashMap.newKeySet();
     private boolean isCombined;
     private long second;
     private int messagesInSecond;
@@ -42,7 +46,7 @@ final class StreamConnection extends Connection
 
         private Refusal(final int code, final String message)
         {
-            super(message, null, false, false);
+            super(ApiException.abbreviate(message), null, false, false);
             this.code = code;
         }
     }
@@ -55,15 +59,17 @@ final class StreamConnection extends Connection
      * @param timeUnit   of the times in the events.
      * @param limits     of a connection.
      * @param isCombined whether each event comes in an object that names its stream.
+     * @param meter      of the weight that the client uses.
      */
     StreamConnection(
         final StreamHub hub,
         final StreamNames names,
         final TimeUnit timeUnit,
         final WebSocketLimits limits,
-        final boolean isCombined)
+        final boolean isCombined,
+        final IntConsumer meter)
     {
-        super(hub);
+        super(hub, meter);
         this.names = names;
         this.timeUnit = timeUnit;
         this.limits = limits;
@@ -73,6 +79,18 @@ final class StreamConnection extends Connection
     void read(final Map<String, Topic> streams)
     {
         streams.forEach((name, topic) -> subscribe(name, new Subscription(topic, this, opening(name))));
+        for (final String name : streams.keySet())
+        {
+            if (StreamNames.isListenKey(name))
+            {
+                listenKeys.add(name);
+                // It may have been closed since it was looked up.
+                if (names.hasEnded(name))
+                {
+                    endListenKey(name);
+                }
+            }
+        }
     }
 
     private String opening(final String name)
@@ -84,23 +102,30 @@ final class StreamConnection extends Connection
     @Override
     void onPause()
     {
-        List.copyOf(subscriptions().keySet()).stream().filter(names::hasEnded).forEach((name) ->
+        listenKeys.stream().filter(names::hasEnded).forEach(this::expire);
+    }
+
+    @Override
+    void endListenKey(final String name)
+    {
+        if (listenKeys.contains(name))
         {
-            unsubscribe(name);
+            context().executor().execute(() -> expire(name));
+        }
+    }
+
+    private void expire(final String name)
+    {
+        listenKeys.remove(name);
+        if (unsubscribe(name))
+        {
             send(JsonAnswer.of((json) ->
             {
                 json.writeStringField("e", "listenKeyExpired");
                 json.writeNumberField("E", timeUnit.convert(System.currentTimeMillis(), TimeUnit.MILLISECONDS));
                 json.writeStringField("listenKey", name);
             }));
-        });
-    }
-
-    /** With the key its account's listen key has ended. */
-    @Override
-    void onKeyVoid(final ApiKey key)
-    {
-        onPause();
+        }
     }
 
     @Override
@@ -131,10 +156,17 @@ final class StreamConnection extends Connection
         {
             return;
         }
+        // Answers are bounded by the rate of messages, but not their sum.
+        if (!context().channel().isWritable())
+        {
+            context().close();
+            return;
+        }
         ClientMessage message = null;
         try
         {
-            message = ClientMessage.read(bytes);
+            message = read(bytes);
+            charge(1);
             answer(message);
         }
         catch (final Refusal ex)
@@ -143,11 +175,27 @@ final class StreamConnection extends Connection
         }
         catch (final ApiException ex)
         {
-            refuse(message, INVALID_REQUEST, "Invalid request: " + ex.detail());
+            if (ex.retryAfterSeconds() > 0)
+            {
+                refuse(message, ex.code(), ex.getMessage());
+            }
+            else
+            {
+                refuse(message, INVALID_REQUEST, "Invalid request: " + ex.detail());
+            }
+        }
+    }
+
+    private ClientMessage read(final byte[] bytes)
+    {
+        try
+        {
+            return ClientMessage.read(bytes);
         }
         catch (final IOException ex)
         {
-            refuse(null, INVALID_JSON, "Invalid JSON: " + JsonAnswer.firstLine(ex));
+            charge(1);
+            throw new Refusal(INVALID_JSON, "Invalid JSON: " + JsonAnswer.firstLine(ex));
         }
     }
 
@@ -167,7 +215,11 @@ final class StreamConnection extends Connection
             }
             case "UNSUBSCRIBE" ->
             {
-                names(message.listed()).forEach(this::unsubscribe);
+                for (final String name : names(message.listed()))
+                {
+                    listenKeys.remove(name);
+                    unsubscribe(name);
+                }
                 reply(message, JsonAnswer.NULL);
             }
             case "LIST_SUBSCRIPTIONS" -> reply(message, (json) ->
@@ -210,14 +262,15 @@ final class StreamConnection extends Connection
     private Map<String, Topic> streams(final List<Value> params)
     {
         final Map<String, Topic> streams = new LinkedHashMap<>();
-        names(params).stream().filter((name) -> !subscriptions().containsKey(name))
-            .forEach((name) -> streams.put(name, names.find(name, timeUnit)));
-        final int count = subscriptions().size() + streams.size();
+        final List<String> added =
+            names(params).stream().distinct().filter((name) -> !subscriptions().containsKey(name)).toList();
+        final int count = subscriptions().size() + added.size();
         if (count > limits.maxStreams())
         {
             throw new Refusal(INVALID_REQUEST, "Invalid request: too many streams: a connection reads at most " +
                 limits.maxStreams() + ", not " + count);
         }
+        added.forEach((name) -> streams.put(name, names.find(name, timeUnit)));
         return streams;
     }
 

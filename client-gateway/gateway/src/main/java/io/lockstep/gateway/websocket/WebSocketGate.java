@@ -3,27 +3,16 @@ package io.lockstep.gateway.websocket;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.http.ConnectionUpgrade;
-import io.lockstep.gateway.http.HangUp;
 import io.lockstep.gateway.http.RequestGate;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNames;
 import io.lockstep.gateway.stream.Topic;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
-import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
-import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,6 +34,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
     private static final String COMBINED_STREAMS = "/stream";
     private static final String API = "/ws-api/v3";
     private static final long GOODBYE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int HANDSHAKE_WEIGHT = 2;
 
     private final StreamHub hub;
     private final StreamNames names;
@@ -76,10 +66,11 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
         this.names = names;
         this.limits = limits;
         gate.whenVoid((key) -> connections.forEach((connection) -> connection.endKey(key)));
+        names.whenEnded((name) -> connections.forEach((connection) -> connection.endListenKey(name)));
     }
 
     @Override
-    public Result take(final ChannelHandlerContext context, final FullHttpRequest request)
+    public Result take(final ChannelHandlerContext context, final FullHttpRequest request, final Runnable roomCheck)
     {
         final String uri = request.uri();
         if (!isUnder(STREAMS, uri) && !isUnder(COMBINED_STREAMS, uri) && !isUnder(API, uri))
@@ -88,18 +79,16 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
         }
         try
         {
-            if (!request.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true))
-            {
-                throw new ApiException(
-                    426, -1000, "An unknown error occurred while processing the request.",
-                    "Upgrade: this path is for WebSocket clients", null);
-            }
-            open(context, request);
+            final InetAddress address =
+                context.channel().remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
+            gate.charge(address, HANDSHAKE_WEIGHT);
+            roomCheck.run();
+            open(context, request, address);
             return Result.TAKEN;
         }
         catch (final ApiException ex)
         {
-            refuse(context, ex);
+            Handshake.reject(context, ex);
             return Result.REFUSED;
         }
     }
@@ -109,9 +98,9 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
         return uri.startsWith(path) && (uri.length() == path.length() || "/?".indexOf(uri.charAt(path.length())) >= 0);
     }
 
-    private void open(final ChannelHandlerContext context, final FullHttpRequest request)
+    private void open(final ChannelHandlerContext context, final FullHttpRequest request, final InetAddress address)
     {
-        final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+        final QueryStringDecoder uri = Handshake.check(request);
         final TimeUnit timeUnit = timeUnit(uri);
         final boolean isCombined = isUnder(COMBINED_STREAMS, uri.path());
         final boolean isApi = isUnder(API, uri.path());
@@ -125,33 +114,20 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
             throw ApiErrors.invalid(
                 "streams", "a connection reads at most " + limits.maxStreams() + ", not " + streams.size());
         }
-        final WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(
-            null, null, WebSocketDecoderConfig.newBuilder()
-                .maxFramePayloadLength(limits.maxMessageBytes())
-                // The connection itself says goodbye.
-                .closeOnProtocolViolation(false).build())
-            .newHandshaker(request);
-        if (null == handshaker || !request.headers().contains(HttpHeaderNames.SEC_WEBSOCKET_KEY))
-        {
-            throw ApiErrors.badRequest(
-                -1100, "Illegal characters found in a parameter.",
-                "Sec-WebSocket-Version: must be 13, and Sec-WebSocket-Key must be there");
-        }
         enter(context);
         if (isApi)
         {
-            final InetAddress address =
-                context.channel().remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
             add(context, new ApiConnection(hub, gate, epochMicros, timeUnit, address, hasRateLimits(uri)));
         }
         else
         {
-            final StreamConnection connection = new StreamConnection(hub, names, timeUnit, limits, isCombined);
+            final StreamConnection connection = new StreamConnection(
+                hub, names, timeUnit, limits, isCombined, (weight) -> gate.charge(address, weight));
             add(context, connection);
             // First, for a client that is let in counts on hearing everything from then on.
             connection.read(streams);
         }
-        handshaker.handshake(context.channel(), request).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        Handshake.accept(context, request, limits.maxMessageBytes());
     }
 
     /**
@@ -166,7 +142,9 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
 
     private void add(final ChannelHandlerContext context, final Connection connection)
     {
-        context.pipeline().addLast(new WebSocketFrameAggregator(limits.maxMessageBytes())).addLast(connection);
+        context.pipeline().addLast(
+            connection.fragmentMeter(), new Utf8FrameValidator(false),
+            new WebSocketFrameAggregator(limits.maxMessageBytes()), connection);
         connections.add(connection);
         context.channel().closeFuture().addListener((closed) -> connections.remove(connection));
     }
@@ -224,21 +202,5 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
             case "MICROSECOND" -> TimeUnit.MICROSECONDS;
             default -> throw ApiErrors.invalid("timeUnit", "must be MILLISECOND or MICROSECOND");
         };
-    }
-
-    private static void refuse(final ChannelHandlerContext context, final ApiException error)
-    {
-        final byte[] body = JsonAnswer.write((json) -> JsonAnswer.error(json, error));
-        final FullHttpResponse response = new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(error.httpStatus()), Unpooled.wrappedBuffer(body));
-        response.headers()
-            .set(HttpHeaderNames.CONTENT_TYPE, "application/json;charset=UTF-8")
-            .setInt(HttpHeaderNames.CONTENT_LENGTH, body.length)
-            .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        if (426 == error.httpStatus())
-        {
-            response.headers().set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
-        }
-        HangUp.after(context.writeAndFlush(response));
     }
 }

@@ -3,10 +3,16 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,6 +25,7 @@ class BusyClusterTest extends AgentFixture
     private static final int MOST = 100;
     private static final PlainCommand HALT =
         new PlainCommand("HaltTrading", OrderState.NONE, false, ExchangeCommands::haltTrading);
+    private static final MassCancel CANCEL = new MassCancel(1001, 1);
 
     BusyClusterTest()
     {
@@ -44,8 +51,132 @@ class BusyClusterTest extends AgentFixture
             orders++;
         }
         assertEquals(WaitingLine.LEAST, orders);
-        assertTrue(agent.submit(HALT, FOREVER, outcomes::add));
-        assertTrue(agent.submit(new MassCancel(1001, 1), FOREVER, outcomes::add));
+        assertTrue(submit(Lane.HALT, 0, HALT));
+        assertTrue(submit(Lane.CANCEL, 1001, CANCEL));
         assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Lane.class)
+    void shouldSendFromOneLaneWhileAllOthersAreFull(final Lane lane)
+    {
+        ready();
+        int underWay = 0;
+        for (final Lane other : EnumSet.complementOf(EnumSet.of(lane)))
+        {
+            while (submit(other, underWay, ORDER))
+            {
+                underWay++;
+            }
+        }
+        assertTrue(underWay < AdmissionControl.totalCapacity(MOST));
+
+        assertTrue(submit(lane, 1001, CANCEL));
+
+        for (int i = 0; i < underWay; i++)
+        {
+            agent.doWork();
+        }
+        assertEquals(underWay, link.sent.indexOf(CANCEL));
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Lane.class, names = {"QUERY", "CANCEL"})
+    void shouldKeepRoomForOthersWhileOneClientFloodsALane(final Lane lane)
+    {
+        ready();
+        int admitted = 0;
+        while (submit(lane, 1001, CANCEL))
+        {
+            admitted++;
+        }
+
+        assertTrue(admitted >= MOST / 2);
+        assertTrue(submit(lane, 1002, CANCEL));
+    }
+
+    @Test
+    void shouldSendTheKillSwitchAndTheCountdownPastAFullOrderWindow()
+    {
+        ready();
+        final PlainCommand suspend = new PlainCommand("UpdateAccount", 1001, false, (client) -> 0);
+        final PlainCommand countdown = new PlainCommand("CancelAllAfter", 1001, false, (client) -> 0);
+        link.heldBack = ORDER;
+        submit(Lane.TRADE, 1001, ORDER);
+        submit(Lane.HALT, 0, suspend);
+        submit(Lane.CANCEL, 1001, countdown);
+
+        agent.doWork();
+        agent.doWork();
+
+        assertEquals(List.of(suspend, countdown), link.sent);
+    }
+
+    @Test
+    void shouldLetACancelWaitForRoomWhileOrdersGiveUp()
+    {
+        ready();
+        link.answer = ClusterLink.BACK_PRESSURED;
+        submit(Lane.CANCEL, 1001, CANCEL);
+        submit(Lane.TRADE, 1001, ORDER);
+        agent.doWork();
+        nowNs += 10 * SEND_TIMEOUT_NS;
+        agent.doWork();
+        assertEquals(Outcome.Kind.NOT_SENT, only().kind());
+
+        link.answer = 0;
+        agent.doWork();
+
+        assertEquals(List.of(CANCEL), link.sent);
+    }
+
+    @Test
+    void shouldServeOrdersEventsAndTheReadsOfCancelsBetweenSlowQueries()
+    {
+        ready();
+        for (int i = 0; i < MOST / 2; i++)
+        {
+            assertTrue(agent.read(slowRead(Lane.QUERY)));
+        }
+        agent.doWork();
+        agent.submit(ORDER, FOREVER, outcomes::add);
+        agent.read(slowRead(Lane.CANCEL));
+        script.account(7);
+
+        agent.doWork();
+
+        assertEquals(List.of("QUERY", "CANCEL", "QUERY"), reads);
+        assertEquals(List.of(ORDER), link.sent);
+        assertEquals(script.eventSeq(), agent.status().eventSeq());
+    }
+
+    private boolean submit(final Lane lane, final long clientId, final ClusterCommand command)
+    {
+        return agent.submit(new Requester(lane, clientId), command, FOREVER, outcomes::add);
+    }
+
+    private ModelQuery slowRead(final Lane lane)
+    {
+        return new ModelQuery()
+        {
+            @Override
+            public void onModel(final ReadModel model)
+            {
+                nowNs += TimeUnit.MILLISECONDS.toNanos(1);
+                reads.add(lane.name());
+            }
+
+            @Override
+            public void onTimeout()
+            {
+                reads.add("timed out");
+            }
+
+            @Override
+            public Requester requester()
+            {
+                return new Requester(lane, 1);
+            }
+        };
     }
 }

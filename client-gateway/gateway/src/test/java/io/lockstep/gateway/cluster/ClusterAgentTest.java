@@ -370,6 +370,10 @@ class ClusterAgentTest extends AgentFixture
             assertTrue(agent.submit(ORDER, FOREVER, outcomes::add));
         }
         assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));
+        for (int i = 0; i < 4; i++)
+        {
+            assertTrue(agent.read(reader("query")));
+        }
         assertFalse(agent.read(reader("full")));
         agent.doWork();
         assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));

@@ -6,12 +6,15 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.ModelQuery;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.ReferenceData;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,6 +40,7 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
     public final List<ClusterCommand> commands = new CopyOnWriteArrayList<>();
     public volatile Function<ClusterCommand, Outcome> answer = (command) -> Outcome.of(Outcome.Kind.UNKNOWN, null);
     volatile boolean isFull;
+    final Set<Requester.Lane> fullLanes = ConcurrentHashMap.newKeySet();
     volatile boolean isBehind;
     volatile boolean isUpToDate;
     public volatile String notReady;
@@ -55,6 +59,22 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
         return true;
     }
 
+    @Override
+    public boolean submit(
+        final Requester requester,
+        final ClusterCommand command,
+        final long expiresAtUs,
+        final Consumer<Outcome> listener)
+    {
+        return !fullLanes.contains(requester.lane()) && submit(command, expiresAtUs, listener);
+    }
+
+    @Override
+    public boolean isBusy()
+    {
+        return fullLanes.contains(Requester.Lane.TRADE);
+    }
+
     /** Fails unless the commands make the client send what these requests do. */
     void assertSent(final ClusterCommand.Request... requests)
     {
@@ -66,7 +86,7 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
     @Override
     public boolean read(final ModelQuery query)
     {
-        if (isFull)
+        if (isFull || fullLanes.contains(query.requester().lane()))
         {
             return false;
         }

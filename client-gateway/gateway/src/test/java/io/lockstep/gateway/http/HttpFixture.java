@@ -10,6 +10,7 @@ import io.lockstep.gateway.stream.StreamNames;
 import io.lockstep.gateway.stream.StreamPublisher;
 import io.lockstep.gateway.websocket.WebSocketGate;
 import io.lockstep.gateway.websocket.WebSocketLimits;
+import io.netty.channel.embedded.EmbeddedChannel;
 
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -28,6 +29,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * A server on a free port with a fake cluster behind it, keys of each kind, and a client that signs. What is streamed
@@ -90,7 +95,8 @@ public final class HttpFixture implements AutoCloseable
             cluster, keys, Runnable::run, listenKeys, rateLimits, new HistoryPages(older, Runnable::run),
             "XTST", epochMicros);
         webSockets = new WebSocketGate(hub, new StreamNames(cluster, hub, listenKeys), gate, limits, epochMicros);
-        server = new HttpServer("127.0.0.1", 0, 1, MAX_CONNECTIONS, MAX_BODY_BYTES, gate, null, webSockets);
+        server = new HttpServer(
+            "127.0.0.1", 0, 1, new ConnectionLimits(MAX_CONNECTIONS, 0, MAX_BODY_BYTES), gate, null, webSockets);
         cluster.script.reference().account(ALICE).account(BOB);
         publisher.onReady(cluster.model, nowNs);
         cluster.model.listen(publisher);
@@ -121,6 +127,29 @@ public final class HttpFixture implements AutoCloseable
     public int port()
     {
         return server.port();
+    }
+
+    /** Another key that may read an account. */
+    public ApiKeyFile.NewKey newKey(final long accountId)
+    {
+        final String answer =
+            signed("POST", "/api/v1/admin/api-keys", "accountId=" + accountId + "&permissions=READ", admin).body();
+        final Matcher key = Pattern.compile("\"apiKey\":\"(\\w+)\".*\"secret\\w*\":\"([^\"]+)\"").matcher(answer);
+        assertTrue(key.find(), answer);
+        return new ApiKeyFile.NewKey(key.group(1), key.group(2));
+    }
+
+    /** A connection without a socket, through the handlers of a real one. */
+    public EmbeddedChannel connect()
+    {
+        return new EmbeddedChannel(
+            new ConnectionInitializer(new ConnectionLimits(1, 0, MAX_BODY_BYTES), gate, null, webSockets));
+    }
+
+    /** A second server for the same routes and streams. */
+    public HttpServer serve(final ConnectionLimits limits)
+    {
+        return new HttpServer("127.0.0.1", 0, 1, limits, gate, null, webSockets);
     }
 
     /** Send as it is. */

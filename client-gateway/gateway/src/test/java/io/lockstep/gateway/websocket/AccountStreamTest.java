@@ -187,13 +187,14 @@ class AccountStreamTest
             assertTrue(first.endsWith("}}"), first);
             assertNext(client.socket(), "outboundAccountPosition");
 
-            client.askSigned("session.logon", Map.of(), http.alice);
+            client.askSigned("session.logon", Map.of(), http.newKey(BOB));
             assertTrue(client.ask("userDataStream.subscribe", Map.of()).contains("{\"subscriptionId\":1}"));
             assertTrue(client.ask("session.subscriptions", Map.of())
                 .contains("[{\"subscriptionId\":0},{\"subscriptionId\":1}]"));
             assertTrue(client.ask("userDataStream.unsubscribe", Map.of("subscriptionId",
                 "0")).contains("\"result\":{}"));
-            script.deposit(ALICE, EventScript.USDT, 1);
+            assertNext(client.socket(), "{\"subscriptionId\":0,\"event\":{\"e\":\"eventStreamTerminated\"");
+            script.deposit(ALICE, EventScript.USDT, 1).deposit(BOB, EventScript.USDT, 1);
             http.passTime(1);
             assertNext(client.socket(), "{\"subscriptionId\":1,\"event\":{\"e\":\"balanceUpdate\"");
             assertNext(client.socket(), "{\"subscriptionId\":1,\"event\":{\"e\":\"outboundAccountPosition\"");

@@ -64,7 +64,7 @@ class ConnectionLifeTest
         channel.freezeTime();
         final StreamConnection connection = new StreamConnection(
             hub, new StreamNames(null, hub, null), TimeUnit.MILLISECONDS, new WebSocketLimits(2, 1, 10, 1_024, 1_024),
-            false);
+            false, (weight) -> {});
         channel.pipeline().addLast(connection);
         connection.read(Map.of(topic.name(), topic));
         return channel;
@@ -164,6 +164,7 @@ class ConnectionLifeTest
             last = next;
         }
         assertEquals("connections end after 24 hours", ((CloseWebSocketFrame)last).reasonText());
+        ((CloseWebSocketFrame)last).release();
         assertFalse(slow.isOpen());
     }
 }

@@ -1,0 +1,91 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.gateway.cluster.Requester.Lane;
+import org.agrona.collections.Hashing;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+
+/**
+ * Bounds the requests in flight, lane by lane. The last quarter of the lanes of queries and cancels is kept for clients
+ * with few requests in flight, so one client cannot fill them. Any thread.
+ */
+final class AdmissionControl
+{
+    static final int MIN_RESERVE = 256;
+    /** Clients are counted by hash, which bounds the memory. A collision only matters in a lane that is nearly full. */
+    private static final int CLIENT_SLOTS = 4_096;
+    private static final int FEW_REQUESTS = 32;
+    private static final Lane[] LANES = Lane.values();
+
+    private final AtomicIntegerArray byLane = new AtomicIntegerArray(LANES.length);
+    private final AtomicIntegerArray byClient = new AtomicIntegerArray(LANES.length * CLIENT_SLOTS);
+    private final WaitingLine waitingLine;
+    private final int maxInFlight;
+
+    AdmissionControl(final int maxInFlight, final WaitingLine waitingLine)
+    {
+        this.maxInFlight = maxInFlight;
+        this.waitingLine = waitingLine;
+    }
+
+    /** Requests in flight in all lanes together, at most. */
+    static int totalCapacity(final int maxInFlight)
+    {
+        return Arrays.stream(LANES).mapToInt((lane) -> capacity(lane, maxInFlight)).sum();
+    }
+
+    private static int capacity(final Lane lane, final int maxInFlight)
+    {
+        return switch (lane)
+        {
+            case QUERY -> maxInFlight;
+            // The reserve is for the reads that complete an order's answer.
+            case TRADE -> maxInFlight + MIN_RESERVE;
+            case CANCEL, ADMIN -> Math.max(maxInFlight, MIN_RESERVE);
+            case HALT -> MIN_RESERVE;
+        };
+    }
+
+    /** A request that is admitted must be {@link #release}d once. */
+    boolean tryAcquire(final PendingRequest request)
+    {
+        final Lane lane = request.requester.lane();
+        final int capacity = capacity(lane, maxInFlight);
+        final int ofLane = byLane.incrementAndGet(lane.ordinal());
+        final int ofClient = byClient.incrementAndGet(slotOf(request.requester));
+        final boolean isAdmitted = ofLane <= capacity && switch (lane)
+        {
+            case QUERY, CANCEL -> ofLane <= capacity - capacity / 4 || ofClient <= FEW_REQUESTS;
+            case TRADE -> request.isRead() || trading() <= waitingLine.limit();
+            case ADMIN, HALT -> true;
+        };
+        if (!isAdmitted)
+        {
+            release(request);
+        }
+        return isAdmitted;
+    }
+
+    void release(final PendingRequest request)
+    {
+        byLane.decrementAndGet(request.requester.lane().ordinal());
+        byClient.decrementAndGet(slotOf(request.requester));
+    }
+
+    /** Orders and transfers in flight. */
+    int trading()
+    {
+        return byLane.get(Lane.TRADE.ordinal());
+    }
+
+    int total()
+    {
+        return Arrays.stream(LANES).mapToInt((lane) -> byLane.get(lane.ordinal())).sum();
+    }
+
+    private static int slotOf(final Requester requester)
+    {
+        return requester.lane().ordinal() * CLIENT_SLOTS + Hashing.hash(requester.clientId(), CLIENT_SLOTS - 1);
+    }
+}

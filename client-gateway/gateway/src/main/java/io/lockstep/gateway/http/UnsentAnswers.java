@@ -1,0 +1,100 @@
+package io.lockstep.gateway.http;
+
+import io.lockstep.gateway.limits.AddressLimits;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Bounds the memory of answers that their clients do not read. Beyond the limit the address with the most unread bytes
+ * loses the connection that has been stuck longest. One answer always fits. Any event loop.
+ */
+public final class UnsentAnswers
+{
+    static final long MAX_BYTES = 64L << 20;
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(UnsentAnswers.class);
+
+    private final Map<Long, Debtor> byAddress = new HashMap<>();
+    private final long maxBytes;
+    private long bytes;
+    private int count;
+
+    private static final class Debtor
+    {
+        private final Map<ChannelFuture, Integer> writes = new LinkedHashMap<>();
+        private long bytes;
+    }
+
+    UnsentAnswers(final long maxBytes)
+    {
+        this.maxBytes = maxBytes;
+    }
+
+    /**
+     * Count an answer until the socket has taken it.
+     *
+     * @param write  of the answer, flushed.
+     * @param length of the answer in bytes.
+     */
+    public void track(final ChannelFuture write, final int length)
+    {
+        if (write.isDone())
+        {
+            return;
+        }
+        final long address = AddressLimits.keyOf(OpenConnections.addressOf(write.channel()));
+        final List<Channel> evicted = addAndEvict(address, write, length);
+        write.addListener((done) -> remove(address, write));
+        for (final Channel channel : evicted)
+        {
+            LOGGER.info("{} does not read its answers, and is dropped", channel.remoteAddress());
+            // Past TLS, which would wait for the unread bytes before it closes.
+            channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));
+        }
+    }
+
+    private synchronized List<Channel> addAndEvict(final long address, final ChannelFuture write, final int length)
+    {
+        final Debtor debtor = byAddress.computeIfAbsent(address, (key) -> new Debtor());
+        debtor.writes.put(write, length);
+        debtor.bytes += length;
+        bytes += length;
+        count++;
+        final List<Channel> evicted = new ArrayList<>();
+        while (bytes > maxBytes && count > 1)
+        {
+            final Map.Entry<Long, Debtor> largest =
+                Collections.max(byAddress.entrySet(), Comparator.comparingLong((entry) -> entry.getValue().bytes));
+            final ChannelFuture oldest = largest.getValue().writes.keySet().iterator().next();
+            remove(largest.getKey(), oldest);
+            evicted.add(oldest.channel());
+        }
+        return evicted;
+    }
+
+    private synchronized void remove(final long address, final ChannelFuture write)
+    {
+        final Debtor debtor = byAddress.get(address);
+        final Integer length = null == debtor ? null : debtor.writes.remove(write);
+        if (null != length)
+        {
+            debtor.bytes -= length;
+            bytes -= length;
+            count--;
+            if (debtor.writes.isEmpty())
+            {
+                byAddress.remove(address);
+            }
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.lockstep.gateway.websocket;
+
+import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.http.HangUp;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The opening handshake as RFC 6455, section 4.2, has it. Stateless. */
+final class Handshake
+{
+    private static final String VERSION = "13";
+    /** Base64 of 16 bytes. */
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
+
+    private Handshake()
+    {
+    }
+
+    /** Returns the decoded URI of a valid handshake; any other request throws. */
+    static QueryStringDecoder check(final FullHttpRequest request)
+    {
+        final HttpHeaders headers = request.headers();
+        if (!headers.containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true))
+        {
+            throw new ApiException(
+                426, -1000, "An unknown error occurred while processing the request.",
+                "Upgrade: this path is for WebSocket clients", null);
+        }
+        require(HttpMethod.GET.equals(request.method()) && HttpVersion.HTTP_1_1.equals(request.protocolVersion()),
+            "request line: must be a GET of HTTP/1.1");
+        require(headers.contains(HttpHeaderNames.HOST), "Host: must be there");
+        require(headers.containsValue(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE, true),
+            "Connection: must be Upgrade");
+        require(List.of(VERSION).equals(headers.getAll(HttpHeaderNames.SEC_WEBSOCKET_VERSION)),
+            "Sec-WebSocket-Version: must be " + VERSION);
+        require(KEY.matcher(String.join(",", headers.getAll(HttpHeaderNames.SEC_WEBSOCKET_KEY))).matches(),
+            "Sec-WebSocket-Key: must be there once, and be 16 bytes in base64");
+        final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+        try
+        {
+            // Both are decoded at their first use.
+            uri.path();
+            uri.parameters();
+            return uri;
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw malformed("percent-encoding: must be two hex digits each");
+        }
+    }
+
+    static void accept(final ChannelHandlerContext context, final FullHttpRequest request, final int maxFrameBytes)
+    {
+        final WebSocketDecoderConfig decoder = WebSocketDecoderConfig.newBuilder()
+            .maxFramePayloadLength(maxFrameBytes)
+            // The connection itself says goodbye.
+            .closeOnProtocolViolation(false).build();
+        new WebSocketServerHandshaker13(null, null, decoder).handshake(context.channel(), request)
+            .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    }
+
+    static void reject(final ChannelHandlerContext context, final ApiException error)
+    {
+        final byte[] body = JsonAnswer.write((json) -> JsonAnswer.error(json, error));
+        final FullHttpResponse response = new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(error.httpStatus()), Unpooled.wrappedBuffer(body));
+        response.headers()
+            .set(HttpHeaderNames.CONTENT_TYPE, "application/json;charset=UTF-8")
+            .setInt(HttpHeaderNames.CONTENT_LENGTH, body.length)
+            .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
+            .set(HttpHeaderNames.SEC_WEBSOCKET_VERSION, VERSION);
+        if (426 == error.httpStatus())
+        {
+            response.headers().set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
+        }
+        if (error.retryAfterSeconds() > 0)
+        {
+            response.headers().set(HttpHeaderNames.RETRY_AFTER, error.retryAfterSeconds());
+        }
+        HangUp.after(context.writeAndFlush(response));
+    }
+
+    private static void require(final boolean isMet, final String rule)
+    {
+        if (!isMet)
+        {
+            throw malformed(rule);
+        }
+    }
+
+    private static ApiException malformed(final String rule)
+    {
+        return ApiErrors.badRequest(-1100, "Illegal characters found in a parameter.", rule);
+    }
+}
