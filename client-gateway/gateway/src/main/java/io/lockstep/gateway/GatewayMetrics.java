@@ -4,6 +4,7 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.http.RequestCounts;
+import io.lockstep.gateway.model.HeapEstimate;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
@@ -40,6 +41,8 @@ final class GatewayMetrics
         "For how long the read model has been behind the cluster; 0 when it is not.");
     private static final Metric VERSION_GAPS = LIST.counter(
         "lockstep_gateway_version_gaps_total", "Balance changes that the read model missed. More than 0 is a fault.");
+    private static final Metric HEAP_NEEDED = LIST.gauge("lockstep_gateway_heap_needed_bytes",
+        "Heap that the gateway needs for its present read model, estimated from the counts.");
     private static final Metric WEBSOCKETS = LIST.gauge("lockstep_gateway_websockets", "Open WebSocket connections.");
     private static final Metric WEBSOCKET_LIMIT = LIST.gauge(
         "lockstep_gateway_websockets_limit", "How many may be open. Setting websocket.max.connections.");
@@ -82,6 +85,7 @@ final class GatewayMetrics
             .add(EVENT_SEQ, status.eventSeq())
             .add(MODEL_AGE, status.ageMs() / 1e3)
             .add(VERSION_GAPS, status.versionGaps())
+            .add(HEAP_NEEDED, HeapEstimate.neededBytes(agent.modelBytes()))
             .add(WEBSOCKETS, webSockets)
             .add(WEBSOCKET_LIMIT, configuration.webSocketLimits().maxConnections());
         addCertificate(scrape);

@@ -60,14 +60,12 @@ public record Instrument(
         return symbol.replace("_", "");
     }
 
-    /** A copy with another status. */
-    public Instrument with(final InstrumentStatus newStatus)
+    Instrument with(final InstrumentStatus newStatus)
     {
         return with(newStatus, makerFeePpm, takerFeePpm, compactSymbol);
     }
 
-    /** A copy with other fee rates. */
-    public Instrument with(final int newMakerFeePpm, final int newTakerFeePpm)
+    Instrument with(final int newMakerFeePpm, final int newTakerFeePpm)
     {
         return with(status, newMakerFeePpm, newTakerFeePpm, compactSymbol);
     }

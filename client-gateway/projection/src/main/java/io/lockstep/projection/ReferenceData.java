@@ -1,5 +1,10 @@
 package io.lockstep.projection;
 
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -46,6 +51,33 @@ public final class ReferenceData
     public Map<String, Integer> instrumentIdsByName()
     {
         return Collections.unmodifiableMap(instrumentIds);
+    }
+
+    public ReferenceData with(final AssetCreatedDecoder event)
+    {
+        return with(new Asset(event.assetId(), event.code(), event.scale()));
+    }
+
+    public ReferenceData with(final InstrumentCreatedDecoder event)
+    {
+        return with(new Instrument(
+            event.instrumentId(), event.symbol(), asset(event.baseAssetId()), asset(event.quoteAssetId()),
+            event.priceScale(), event.quantityScale(), event.tickSize(), event.minPrice(), event.maxPrice(),
+            event.lotSize(), event.minQuantity(), event.maxQuantity(), event.minNotional(), event.maxNotional(),
+            event.maxOpenOrders(), event.makerFeePpm(), event.takerFeePpm(), event.priceBandBps(),
+            event.instrumentStatus(), null));
+    }
+
+    public ReferenceData with(final InstrumentStatusChangedDecoder event)
+    {
+        return with(instrument(event.instrumentId()).with(event.instrumentStatus()));
+    }
+
+    /** Only fee group 0 changes an instrument: it stands for the instrument's own rates. */
+    public ReferenceData with(final FeesChangedDecoder event)
+    {
+        return 0 != event.feeGroupId() ? this :
+            with(instrument(event.instrumentId()).with(event.makerFeePpm(), event.takerFeePpm()));
     }
 
     /**

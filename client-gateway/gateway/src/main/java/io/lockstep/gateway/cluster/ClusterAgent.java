@@ -240,6 +240,12 @@ public final class ClusterAgent implements Agent, ClusterPort
         return commandDurations;
     }
 
+    /** The estimated heap of the read model. */
+    public long modelBytes()
+    {
+        return feed.heapBytes();
+    }
+
     @Override
     public ClusterStatus status()
     {

@@ -4,11 +4,8 @@ import io.lockstep.gateway.model.ReadModel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,8 +20,7 @@ final class HistoryReader implements AutoCloseable
     /** So many events the gateway's thread reads in a few milliseconds. */
     private static final long NEAR = 500;
     private static final long PAUSE_NS = 1_000_000;
-    private static final int ROUNDS_PER_LOOK = 400;
-    private static final double MAX_HEAP = 0.8;
+    private static final int ROUNDS_PER_LOOK = 100;
 
     /** How it is. */
     enum State
@@ -40,6 +36,7 @@ final class HistoryReader implements AutoCloseable
     private final ReadModel model;
     private final EventFeed tail;
     private final LongSupplier gatewayEventSeq;
+    private final LongPredicate fitsHeap;
     private final Thread thread = new Thread(this::run, "history-reader");
     private volatile State state = State.READING;
     private volatile boolean isClosed;
@@ -49,8 +46,11 @@ final class HistoryReader implements AutoCloseable
      * @param tail            that delivers to the model.
      * @param gatewayEventSeq last event of the gateway's model.
      */
-    HistoryReader(final ReadModel model, final EventFeed tail, final LongSupplier gatewayEventSeq)
+    /** The predicate says whether a second model of so many bytes fits beside the gateway's. */
+    HistoryReader(
+        final ReadModel model, final EventFeed tail, final LongSupplier gatewayEventSeq, final LongPredicate fitsHeap)
     {
+        this.fitsHeap = fitsHeap;
         this.model = model;
         this.tail = tail;
         this.gatewayEventSeq = gatewayEventSeq;
@@ -93,9 +93,9 @@ final class HistoryReader implements AutoCloseable
                 final long beginNs = System.nanoTime();
                 final int work = tail.poll(EVENT_LIMIT);
                 LockSupport.parkNanos(0 == work ? PAUSE_NS : System.nanoTime() - beginNs);
-                if (0 == ++rounds % ROUNDS_PER_LOOK && isHeapFull())
+                if (0 == ++rounds % ROUNDS_PER_LOOK && !fitsHeap.test(model.heapBytes()))
                 {
-                    throw new IllegalStateException("the heap is too small for it");
+                    throw new IllegalStateException("the heap is too small for a second model");
                 }
             }
             state = State.NEAR;
@@ -104,20 +104,6 @@ final class HistoryReader implements AutoCloseable
         {
             fail(ex);
         }
-    }
-
-    /** Two models at once may be too much. What counts is what the last collection left. */
-    private static boolean isHeapFull()
-    {
-        for (final MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans())
-        {
-            final MemoryUsage usage = MemoryType.HEAP == pool.getType() ? pool.getCollectionUsage() : null;
-            if (null != usage && usage.getMax() > 0 && usage.getUsed() > MAX_HEAP * usage.getMax())
-            {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

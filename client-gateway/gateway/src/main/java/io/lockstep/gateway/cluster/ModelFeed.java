@@ -8,6 +8,8 @@ import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * The read model and how far it is: fed by the event stream on the agent's thread, its progress visible to all. It must
  * not skip what it could not take: then it stops, and the gateway says that it is not ready.
@@ -16,6 +18,7 @@ final class ModelFeed implements EventHandler
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelFeed.class);
     private static final int EVENT_LIMIT = 256;
+    private static final long ESTIMATE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ReadModel model = new ReadModel();
     private ModelObserver observer = ModelObserver.NONE;
@@ -28,6 +31,8 @@ final class ModelFeed implements EventHandler
     private long afterHash;
     private long readEventSeq;
     private long begunEventSeq;
+    private long nextEstimateNs;
+    private volatile long heapBytes;
     private volatile ReferenceData referenceData = ReferenceData.EMPTY;
     private volatile boolean hasCaughtUp;
     private volatile String fault;
@@ -78,6 +83,7 @@ final class ModelFeed implements EventHandler
         afterHash = checkpoint.chainHash();
         readEventSeq = checkpoint.eventSeq();
         begunEventSeq = Math.max(model.eventSeq(), model.restoredEventSeq());
+        heapBytes = model.heapBytes();
         publish();
     }
 
@@ -141,7 +147,7 @@ final class ModelFeed implements EventHandler
     /** Compare with the last event that the cluster told of; it counts as caught up once it was there. */
     void track(final long nowNs, final long seenEventSeq, final boolean isProbed)
     {
-        if (isProbed && !hasCaughtUp && seenEventSeq < begunEventSeq)
+        if (null == fault && isProbed && !hasCaughtUp && seenEventSeq < begunEventSeq)
         {
             feed.refuse("it has event " + begunEventSeq + ", and the cluster is at " + seenEventSeq);
         }
@@ -165,6 +171,15 @@ final class ModelFeed implements EventHandler
         {
             tellObserver(nowNs);
             feed.onCycle(nowNs);
+        }
+        else if (null != fault)
+        {
+            observer.onStopped(nowNs);
+        }
+        if (0 == heapBytes || nowNs - nextEstimateNs >= 0)
+        {
+            nextEstimateNs = nowNs + ESTIMATE_INTERVAL_NS;
+            heapBytes = Math.max(1, model.heapBytes());
         }
     }
 
@@ -210,6 +225,12 @@ final class ModelFeed implements EventHandler
     String fault()
     {
         return fault;
+    }
+
+    /** The estimated size of the model, at most a second old. */
+    long heapBytes()
+    {
+        return heapBytes;
     }
 
     long versionGaps()

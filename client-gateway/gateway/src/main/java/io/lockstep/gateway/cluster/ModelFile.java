@@ -52,11 +52,7 @@ final class ModelFile
         try (DataInputStream input = new DataInputStream(
             new BufferedInputStream(Files.newInputStream(file), BUFFER_LENGTH)))
         {
-            if (MAGIC != input.readLong())
-            {
-                throw new IllegalArgumentException("it is no read model");
-            }
-            final Checkpoint checkpoint = new Checkpoint(input.readLong(), input.readLong(), input.readLong());
+            final Checkpoint checkpoint = checkpoint(input);
             final ModelReader reader = new ModelReader();
             final long fileLength = Files.size(file);
             boolean isMore = true;
@@ -67,6 +63,24 @@ final class ModelFile
             final ReadModel model = reader.model();
             return new Content(model, checkpoint, model.restoredEventSeq(), input.readLong());
         }
+    }
+
+    /** Reads only the header of a file. */
+    static Checkpoint checkpoint(final Path file) throws IOException
+    {
+        try (DataInputStream input = new DataInputStream(Files.newInputStream(file)))
+        {
+            return checkpoint(input);
+        }
+    }
+
+    private static Checkpoint checkpoint(final DataInputStream input) throws IOException
+    {
+        if (MAGIC != input.readLong())
+        {
+            throw new IllegalArgumentException("it is no read model");
+        }
+        return new Checkpoint(input.readLong(), input.readLong(), input.readLong());
     }
 
     private static byte[] part(final DataInputStream input, final long fileLength) throws IOException

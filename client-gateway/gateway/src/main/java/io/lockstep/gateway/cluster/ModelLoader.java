@@ -2,6 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.cluster.ModelStart.Source;
+import io.lockstep.gateway.model.HeapEstimate;
 import io.lockstep.gateway.model.SnapshotModel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ final class ModelLoader implements AutoCloseable
 {
     /** Reading so many events takes some seconds; a model that has read them knows more than a snapshot. */
     static final long MAX_EVENTS_TO_READ = 250_000;
+    private static final int HEAP_PER_FILE_BYTE = 2;
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelLoader.class);
 
     /** Where snapshots come from. */
@@ -34,6 +36,7 @@ final class ModelLoader implements AutoCloseable
     private final Path file;
     private final Snapshots snapshots;
     private final long maxEventsToRead;
+    private final long maxHeapBytes;
     private final Set<Source> refused = EnumSet.noneOf(Source.class);
     private final AtomicReference<ModelStart> found = new AtomicReference<>();
     private Thread thread;
@@ -46,6 +49,12 @@ final class ModelLoader implements AutoCloseable
      */
     ModelLoader(final Path file, final Snapshots snapshots, final long maxEventsToRead)
     {
+        this(file, snapshots, maxEventsToRead, Runtime.getRuntime().maxMemory());
+    }
+
+    ModelLoader(final Path file, final Snapshots snapshots, final long maxEventsToRead, final long maxHeapBytes)
+    {
+        this.maxHeapBytes = maxHeapBytes;
         this.file = file;
         this.snapshots = snapshots;
         this.maxEventsToRead = maxEventsToRead;
@@ -87,50 +96,87 @@ final class ModelLoader implements AutoCloseable
         }
     }
 
+    /** Whether the heap holds models of this size in total. */
+    boolean fitsHeap(final long modelBytes)
+    {
+        return HeapEstimate.neededBytes(modelBytes) <= maxHeapBytes;
+    }
+
+    /** The file's header decides between file and snapshot, so that the heap need not hold both. */
     private ModelStart find()
     {
-        final ModelStart known = refused.contains(Source.FILE) ? null : ofFile();
-        if (!refused.contains(Source.SNAPSHOT))
+        final Checkpoint saved = refused.contains(Source.FILE) ? null : savedCheckpoint();
+        if (null != saved)
         {
-            final ModelStart snapshot = ofSnapshot(
-                null != known && !known.model().isHistoryMissing() ? known : ModelStart.ofFirstEvent(),
-                null != known ? known.model().eventSeq() + maxEventsToRead :
-                refused.contains(Source.FIRST_EVENT) ? 1 : maxEventsToRead);
-            if (null != snapshot)
+            final SnapshotModel newer = snapshot(saved.eventSeq() + 1 + maxEventsToRead);
+            final ModelStart start = null == newer ? ofFile() : ofSnapshot(newer, true);
+            if (null != start)
             {
-                return snapshot;
+                return start;
             }
         }
-        return null == known ? ModelStart.ofFirstEvent() : known;
+        final SnapshotModel snapshot = snapshot(refused.contains(Source.FIRST_EVENT) ? 1 : maxEventsToRead);
+        return null == snapshot ? ModelStart.ofFirstEvent() : ofSnapshot(snapshot, false);
+    }
+
+    private Checkpoint savedCheckpoint()
+    {
+        try
+        {
+            return Files.exists(file) ? ModelFile.checkpoint(file) : null;
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            warnOfFile(ex);
+            return null;
+        }
+    }
+
+    private void warnOfFile(final Exception cause)
+    {
+        LOGGER.warn("{} cannot be read, so it is not used: {}", file, cause.toString());
     }
 
     private ModelStart ofFile()
     {
-        if (Files.exists(file))
+        try
         {
-            try
-            {
-                final ModelFile.Content content = ModelFile.read(file);
-                return new ModelStart(
-                    Source.FILE, content.model(), content.checkpoint(), content.last(), content.lastHash(),
-                    null);
-            }
-            catch (final IOException | RuntimeException ex)
-            {
-                LOGGER.warn("{} cannot be read, so it is not used: {}", file, ex.toString());
-            }
+            final ModelFile.Content content = ModelFile.read(file);
+            return new ModelStart(
+                Source.FILE, content.model(), content.checkpoint(), content.last(), content.lastHash(), null);
         }
-        return null;
+        catch (final IOException | RuntimeException ex)
+        {
+            warnOfFile(ex);
+            return null;
+        }
     }
 
-    private ModelStart ofSnapshot(final ModelStart past, final long minEventSeq)
+    /** The history before a snapshot is read into a second model, if the heap holds one. */
+    private ModelStart ofSnapshot(final SnapshotModel snapshot, final boolean hasFile)
+    {
+        final long bytes = snapshot.model().heapBytes();
+        ModelStart past = null;
+        if (fitsHeap(2 * bytes))
+        {
+            past = hasFile && fitsHeap(bytes + HEAP_PER_FILE_BYTE * file.toFile().length()) ? ofFile() : null;
+            past = null == past || past.model().isHistoryMissing() ? ModelStart.ofFirstEvent() : past;
+        }
+        else
+        {
+            LOGGER.warn("orders and trades from before the snapshot are not read: a second model needs a heap of {} MB",
+                HeapEstimate.neededBytes(2 * bytes) >> 20);
+        }
+        return new ModelStart(
+            Source.SNAPSHOT, snapshot.model(),
+            new Checkpoint(snapshot.eventSeq(), snapshot.eventPosition(), snapshot.chainHash()), 0, 0, past);
+    }
+
+    private SnapshotModel snapshot(final long minEventSeq)
     {
         try
         {
-            final SnapshotModel snapshot = snapshots.newest(minEventSeq, () -> isClosed);
-            return null == snapshot ? null : new ModelStart(
-                Source.SNAPSHOT, snapshot.model(),
-                new Checkpoint(snapshot.eventSeq(), snapshot.eventPosition(), snapshot.chainHash()), 0, 0, past);
+            return refused.contains(Source.SNAPSHOT) ? null : snapshots.newest(minEventSeq, () -> isClosed);
         }
         catch (final RuntimeException ex)
         {
@@ -143,7 +189,7 @@ final class ModelLoader implements AutoCloseable
     {
         return switch (start.source())
         {
-            case FILE -> file + ", which has event " + start.model().eventSeq();
+            case FILE -> file + ", which has event " + (start.checkpoint().eventSeq() + 1);
             case SNAPSHOT -> "the nodes' snapshot after event " + start.checkpoint().eventSeq();
             default -> "the first event, because no snapshot saves many";
         };

@@ -29,4 +29,9 @@ public interface ModelObserver extends ModelListener
     default void onCycle(final long nowNs)
     {
     }
+
+    /** Called in place of {@link #onCycle} once the model has stopped for good, also before it was ready. */
+    default void onStopped(final long nowNs)
+    {
+    }
 }

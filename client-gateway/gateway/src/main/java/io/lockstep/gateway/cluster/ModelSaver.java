@@ -84,6 +84,12 @@ final class ModelSaver implements AutoCloseable
             hasFailed = false;
             writer = new ModelWriter(feed.model());
         }
+        if (!hasFailed && writer.isOverrun())
+        {
+            LOGGER.info("the read model changes too fast to be written to {}; the next attempt follows", file);
+            hasFailed = true;
+            executor.execute(this::abandon);
+        }
         image.clear();
         final boolean isMore = !hasFailed && writer.write(image);
         if (!hasFailed)

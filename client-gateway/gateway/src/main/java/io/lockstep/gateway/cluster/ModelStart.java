@@ -31,6 +31,12 @@ record ModelStart(Source source, ReadModel model, Checkpoint checkpoint, long la
         return new ModelStart(Source.FIRST_EVENT, new ReadModel(), Checkpoint.START, 0, 0, null);
     }
 
+    /** The same without references to models, so that a model that was replaced can be collected. */
+    ModelStart withoutModels()
+    {
+        return new ModelStart(source, null, checkpoint, last, lastHash, null);
+    }
+
     /** An event is about to be taken; the model may have it already. */
     void check(final long eventSeq, final long chainHash)
     {

@@ -61,6 +61,7 @@ final class RestoredFeed implements EventFeed, EventHandler
             saver.begin(start);
             tail = tails.apply(start.checkpoint(), this);
             readHistory();
+            start = start.withoutModels();
             return 1;
         }
         try
@@ -92,7 +93,8 @@ final class RestoredFeed implements EventFeed, EventHandler
                     past.check(eventSeq, chainHash);
                     reader.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
                 });
-            history = new HistoryReader(older.model(), olderEvents, feed::eventSeq);
+            history = new HistoryReader(
+                older.model(), olderEvents, feed::eventSeq, (bytes) -> loader.fitsHeap(bytes + feed.heapBytes()));
         }
     }
 
@@ -142,6 +144,8 @@ final class RestoredFeed implements EventFeed, EventHandler
         closeHistory();
         tail.close();
         tail = null;
+        // Frees the heap for the next model.
+        feed.begin(new ReadModel(), Checkpoint.START);
         if (!loader.refuse(start, reason))
         {
             throw cause;

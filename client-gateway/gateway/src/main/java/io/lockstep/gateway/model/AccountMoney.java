@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Deposits and withdrawals of one account, and its balances at the end of each day. Mutable; only the read model's
@@ -26,19 +27,36 @@ public final class AccountMoney
     static final int MAX_ALL_DAYS = 100_000;
     static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-    private final History<MoneyMovement> deposits = new History<>();
-    private final History<MoneyMovement> withdrawals = new History<>();
-    private final History<DayBalances> days = new History<>();
+    private MissingHistory missing;
+    /** Each is null until it has an entry. */
+    private History<MoneyMovement> deposits;
+    private History<MoneyMovement> withdrawals;
+    private History<DayBalances> days;
 
     /** What all accounts share. */
     static final class Pools
     {
         private final HistoryPool<MoneyMovement> movements = new HistoryPool<>(MAX_MOVEMENTS, MAX_ALL_MOVEMENTS);
         private final HistoryPool<DayBalances> days = new HistoryPool<>(MAX_DAYS, MAX_ALL_DAYS);
+
+        int entryCount()
+        {
+            return movements.entryCount() + days.entryCount();
+        }
     }
 
     AccountMoney()
     {
+    }
+
+    private History<MoneyMovement> orEmpty(final History<MoneyMovement> movements)
+    {
+        return null != movements ? movements : History.lacking(missing, MissingHistory::eventSeq, false);
+    }
+
+    private History<DayBalances> days()
+    {
+        return null != days ? days : new History<>();
     }
 
     /** Money came in or left. What went between accounts and what was corrected is neither. */
@@ -51,6 +69,8 @@ public final class AccountMoney
             {
                 final boolean isDeposit = BalanceReason.DEPOSIT == reason;
                 final boolean isDone = BalanceReason.WITHDRAWAL_HOLD != reason;
+                deposits = isDeposit ? orEmpty(deposits) : deposits;
+                withdrawals = isDeposit ? withdrawals : orEmpty(withdrawals);
                 pools.movements.add(isDeposit ? deposits : withdrawals, new MoneyMovement(
                     eventSeq, event.transferId(), isDeposit, event.assetId(), Math.abs(event.availableDelta()),
                     isDone ? MoneyMovement.State.DONE : MoneyMovement.State.HELD, timeNs, isDone ? timeNs : 0));
@@ -66,7 +86,7 @@ public final class AccountMoney
     /** The money that was held has left, or has come back. */
     private void complete(final String transferId, final BalanceReason reason, final long timeNs)
     {
-        withdrawals.replace(
+        orEmpty(withdrawals).replace(
             (movement) -> MoneyMovement.State.HELD == movement.state() && movement.transferId().equals(transferId),
             (held) -> new MoneyMovement(
                 held.eventSeq(), transferId, false, held.assetId(), held.amount(),
@@ -74,27 +94,42 @@ public final class AccountMoney
                 held.timeNs(), timeNs));
     }
 
-    /** The balances are about to change, and were last changed then. */
-    void beforeChange(
-        final Pools pools, final Collection<BalanceView> balances, final long lastChangeNs, final long timeNs)
+    /** The balances of the account are about to change. */
+    void beforeChange(final Pools pools, final AccountView account, final long timeNs)
     {
+        final long lastChangeNs = account.updateTimeNs();
         if (0 != lastChangeNs && lastChangeNs / DAY_NS < timeNs / DAY_NS)
         {
-            pools.days.add(days, new DayBalances(lastChangeNs / DAY_NS, List.copyOf(balances)));
+            days = days();
+            pools.days.add(days, new DayBalances(lastChangeNs / DAY_NS, List.copyOf(account.balances())));
         }
     }
 
-    void miss(final MissingHistory missing)
+    /** The past that the model lacks; null for none. */
+    MissingHistory missing()
     {
-        deposits.miss(missing.eventSeq(), HistoryQuery.ANY_ORDER, missing.timeNs(), missing.eventSeq());
-        withdrawals.miss(missing.eventSeq(), HistoryQuery.ANY_ORDER, missing.timeNs(), missing.eventSeq());
+        return missing;
+    }
+
+    void miss(final MissingHistory history)
+    {
+        missing = history;
     }
 
     void image(final ModelImage image, final Pools pools)
     {
-        pools.movements.image(image, deposits, MoneyMovement.NONE, (movement) -> movement.image(image));
-        pools.movements.image(image, withdrawals, MoneyMovement.NONE, (movement) -> movement.image(image));
-        pools.days.image(image, days, DayBalances.NONE, (day) -> day.image(image));
+        final UnaryOperator<MoneyMovement> movement = (known) -> known.image(image);
+        final History<MoneyMovement> in = pools.movements.image(image, orEmpty(deposits), MoneyMovement.NONE, movement);
+        final History<MoneyMovement> out =
+            pools.movements.image(image, orEmpty(withdrawals), MoneyMovement.NONE, movement);
+        final History<DayBalances> ends = pools.days.image(image, days(), DayBalances.NONE, (day) -> day.image(image));
+        missing = MissingHistory.image(image, missing);
+        if (image.isReading())
+        {
+            deposits = in.unlessLike(orEmpty(null));
+            withdrawals = out.unlessLike(orEmpty(null));
+            days = ends.unlessLike(days());
+        }
     }
 
     /**
@@ -108,7 +143,7 @@ public final class AccountMoney
     public HistoryPage<MoneyMovement> movements(
         final boolean isDeposit, final HistoryQuery query, final Predicate<MoneyMovement> filter)
     {
-        final History<MoneyMovement> movements = isDeposit ? deposits : withdrawals;
+        final History<MoneyMovement> movements = orEmpty(isDeposit ? deposits : withdrawals);
         final List<MoneyMovement> found = new ArrayList<>(movements.entries());
         Collections.reverse(found);
         final List<MoneyMovement> page =
@@ -132,7 +167,7 @@ public final class AccountMoney
             return account.balances();
         }
         Collection<BalanceView> balances = null;
-        for (final DayBalances known : days.entries())
+        for (final DayBalances known : days().entries())
         {
             if (known.day() <= day)
             {

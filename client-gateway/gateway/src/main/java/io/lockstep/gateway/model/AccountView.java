@@ -1,19 +1,19 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.CloseReason;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * One account: balances, open orders, and of each market the last ended orders and the last trades. Mutable; only the
@@ -21,19 +21,26 @@ import java.util.function.Predicate;
  */
 public final class AccountView
 {
+    private static final Comparator<OrderState> BY_ID = Comparator.comparingLong(OrderState::orderId);
+    private static final int BALANCE_LONGS = 4;
+    private static final long[] NO_BALANCES = new long[0];
+    private static final AccountMarket[] NO_MARKETS = new AccountMarket[0];
+
     private final long accountId;
-    private final Map<Integer, BalanceView> balances = new TreeMap<>();
-    private final AccountHistory history = new AccountHistory();
+    private final OrderStore orders;
     private final AccountMoney money = new AccountMoney();
-    private final TreeMap<Long, OrderView> openOrders = new TreeMap<>();
-    private final Map<String, OrderView> byClientOrderId = new HashMap<>();
+    /** The fields of each {@link BalanceView}, sorted by asset id. There may be millions of accounts. */
+    private long[] balances = NO_BALANCES;
+    /** Sorted by instrument id. */
+    private AccountMarket[] markets = NO_MARKETS;
     private AccountStatus status = AccountStatus.ACTIVE;
     private int feeGroupId;
     private long updateTimeNs;
     private long restoredEventSeq;
 
-    AccountView(final long accountId)
+    AccountView(final long accountId, final OrderStore orders)
     {
+        this.orders = orders;
         this.accountId = accountId;
     }
 
@@ -84,7 +91,7 @@ public final class AccountView
      */
     public Collection<BalanceView> balances()
     {
-        return Collections.unmodifiableCollection(balances.values());
+        return IntStream.range(0, balanceCount()).mapToObj(this::balanceAt).toList();
     }
 
     /**
@@ -95,7 +102,8 @@ public final class AccountView
      */
     public BalanceView balance(final int assetId)
     {
-        return balances.getOrDefault(assetId, new BalanceView(assetId, 0, 0, 0));
+        final int index = indexOfBalance(assetId);
+        return index < 0 ? new BalanceView(assetId, 0, 0, 0) : balanceAt(index);
     }
 
     /**
@@ -106,7 +114,7 @@ public final class AccountView
      */
     public OrderState order(final long orderId)
     {
-        return history.order(orderId);
+        return own(orderId);
     }
 
     /**
@@ -117,7 +125,7 @@ public final class AccountView
      */
     public OrderState order(final String clientOrderId)
     {
-        return byClientOrderId.get(clientOrderId);
+        return orders.order(accountId, clientOrderId);
     }
 
     /**
@@ -128,8 +136,8 @@ public final class AccountView
      */
     public OrderState replacedBy(final long orderId)
     {
-        final OrderView order = history.order(orderId);
-        return null == order ? null : history.order(order.replacedOrderId());
+        final OrderView order = own(orderId);
+        return null == order ? null : own(order.replacedOrderId());
     }
 
     /**
@@ -144,10 +152,18 @@ public final class AccountView
         final Set<CloseReason> reasons, final long beginEventSeq, final long endEventSeq)
     {
         final List<OrderState> found = new ArrayList<>();
-        history.orders()
-            .filter((order) -> reasons.contains(order.closeReason()) && order.eventSeq() >= beginEventSeq &&
-                order.eventSeq() <= endEventSeq)
-            .forEach(found::add);
+        for (final AccountMarket market : markets)
+        {
+            for (final OrderEntry entry : market.closedOrders().entries())
+            {
+                if (entry.eventSeq() >= beginEventSeq && entry.eventSeq() <= endEventSeq &&
+                    reasons.contains(entry.order().closeReason()))
+                {
+                    found.add(entry.order());
+                }
+            }
+        }
+        found.sort(BY_ID);
         return found;
     }
 
@@ -160,8 +176,8 @@ public final class AccountView
      */
     public boolean hasChangedAfter(final long orderId, final long eventSeq)
     {
-        final OrderView order = history.order(orderId);
-        return null != order && order.eventSeq() > eventSeq;
+        final OrderView order = own(orderId);
+        return null != order && order.updateEventSeq() > eventSeq;
     }
 
     /**
@@ -172,7 +188,8 @@ public final class AccountView
      */
     public boolean isOpen(final long orderId)
     {
-        return openOrders.containsKey(orderId);
+        final OrderView order = own(orderId);
+        return null != order && order.isOpen();
     }
 
     /**
@@ -184,7 +201,17 @@ public final class AccountView
     public List<OrderState> openOrders(final Predicate<OrderState> filter)
     {
         final List<OrderState> found = new ArrayList<>();
-        openOrders.values().stream().filter(filter).forEach(found::add);
+        for (final AccountMarket market : markets)
+        {
+            market.openOrders.forEach((order) ->
+            {
+                if (filter.test(order))
+                {
+                    found.add(order);
+                }
+            });
+        }
+        found.sort(BY_ID);
         return found;
     }
 
@@ -196,7 +223,8 @@ public final class AccountView
      */
     public int openOrderCount(final int instrumentId)
     {
-        return (int)openOrders.values().stream().filter((order) -> order.instrumentId() == instrumentId).count();
+        final int index = indexOfMarket(instrumentId);
+        return index < 0 ? 0 : markets[index].openOrders.size();
     }
 
     /**
@@ -207,7 +235,13 @@ public final class AccountView
      */
     public HistoryPage<OrderState> orders(final HistoryQuery query)
     {
-        return history.orders(query);
+        final PageCollector<OrderEntry> collector = new PageCollector<>(query);
+        for (final AccountMarket market : marketsOf(query))
+        {
+            market.openOrders.forEach((order) -> collector.add(new OrderEntry(order)));
+            collector.add(market.closedOrders(), false);
+        }
+        return collector.page(OrderEntry::order);
     }
 
     /**
@@ -218,7 +252,12 @@ public final class AccountView
      */
     public HistoryPage<AccountTrade> trades(final HistoryQuery query)
     {
-        return history.trades(query);
+        final PageCollector<AccountTrade> collector = new PageCollector<>(query);
+        for (final AccountMarket market : marketsOf(query))
+        {
+            collector.add(market.trades(), market.hasAllTradesOf(own(query.orderId())));
+        }
+        return collector.page((trade) -> trade);
     }
 
     /**
@@ -245,46 +284,111 @@ public final class AccountView
         {
             return 0;
         }
-        balances.put(assetId, new BalanceView(assetId, available, held, version));
+        put(new BalanceView(assetId, available, held, version));
         updateTimeNs = timeNs;
         return version - previous - 1;
     }
 
-    void add(final OrderView order)
+    int balanceCount()
     {
-        history.market(order.instrumentId()).orders.put(order.orderId(), order);
-        openOrders.put(order.orderId(), order);
-        byClientOrderId.put(order.clientOrderId(), order);
+        return balances.length / BALANCE_LONGS;
     }
 
-    void rename(final OrderView order, final String clientOrderId)
+    private BalanceView balanceAt(final int index)
     {
-        byClientOrderId.remove(order.clientOrderId(), order);
-        order.rename(clientOrderId);
-        byClientOrderId.put(clientOrderId, order);
+        final int at = index * BALANCE_LONGS;
+        return new BalanceView((int)balances[at], balances[at + 1], balances[at + 2], balances[at + 3]);
     }
 
-    /** An order has ended; returns false when it had before. */
-    boolean close(final OrderView order)
+    private void put(final BalanceView balance)
     {
-        return null != openOrders.remove(order.orderId());
+        final int index = indexOfBalance(balance.assetId());
+        final int at = (index < 0 ? ~index : index) * BALANCE_LONGS;
+        if (index < 0)
+        {
+            balances = Arrays.copyOf(balances, balances.length + BALANCE_LONGS);
+            System.arraycopy(balances, at, balances, at + BALANCE_LONGS, balances.length - BALANCE_LONGS - at);
+        }
+        balances[at] = balance.assetId();
+        balances[at + 1] = balance.available();
+        balances[at + 2] = balance.held();
+        balances[at + 3] = balance.version();
     }
 
-    /** An ended order is no longer kept. */
-    void forget(final OrderView order)
+    private int indexOfBalance(final int assetId)
     {
-        history.market(order.instrumentId()).orders.remove(order.orderId());
-        byClientOrderId.remove(order.clientOrderId(), order);
+        return search(balanceCount(), (index) -> (int)balances[index * BALANCE_LONGS], assetId);
     }
 
+    private int indexOfMarket(final int instrumentId)
+    {
+        return search(markets.length, (index) -> markets[index].instrumentId, instrumentId);
+    }
+
+    /** Binary search. Returns the complement of the insertion point when the id is absent. */
+    private static int search(final int count, final IntUnaryOperator idAt, final int id)
+    {
+        int low = 0;
+        int high = count;
+        while (low < high)
+        {
+            final int middle = (low + high) >>> 1;
+            if (idAt.applyAsInt(middle) < id)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
+        }
+        return low < count && idAt.applyAsInt(low) == id ? low : ~low;
+    }
+
+    private OrderView own(final long orderId)
+    {
+        final OrderView order = orders.order(orderId);
+        return null != order && accountId == order.accountId() ? order : null;
+    }
+
+    /** Creates the market at its first use. */
     AccountMarket market(final int instrumentId)
     {
-        return history.market(instrumentId);
+        final int index = indexOfMarket(instrumentId);
+        if (index >= 0)
+        {
+            return markets[index];
+        }
+        final int at = ~index;
+        markets = Arrays.copyOf(markets, markets.length + 1);
+        System.arraycopy(markets, at, markets, at + 1, markets.length - 1 - at);
+        markets[at] = new AccountMarket(instrumentId, money.missing());
+        orders.onAccountMarketCreated();
+        return markets[at];
     }
 
-    Set<Integer> instrumentIds()
+    /** Every market in which it ever had an order, by instrument id. */
+    List<AccountMarket> markets()
     {
-        return history.instrumentIds();
+        return List.of(markets);
+    }
+
+    private List<AccountMarket> marketsOf(final HistoryQuery query)
+    {
+        final List<AccountMarket> wanted = new ArrayList<>();
+        if (null != money.missing())
+        {
+            // Stands for the markets that occur only in the missing history.
+            wanted.add(new AccountMarket(HistoryQuery.EVERYWHERE, money.missing()));
+        }
+        for (final AccountMarket market : markets)
+        {
+            if (HistoryQuery.EVERYWHERE == query.instrumentId() || market.instrumentId == query.instrumentId())
+            {
+                wanted.add(market);
+            }
+        }
+        return wanted;
     }
 
     /** The last event that it had when its image was made; that and earlier ones must not change it again. */
@@ -300,41 +404,15 @@ public final class AccountView
         status = AccountStatus.get(image.code(status.value()));
         feeGroupId = image.value(feeGroupId);
         updateTimeNs = image.value(updateTimeNs);
-        final List<BalanceView> known = new ArrayList<>(balances.values());
+        final List<BalanceView> known = new ArrayList<>(balances());
         image.each(known, BalanceView.NONE, (balance) -> balance.image(image));
-        known.forEach((balance) -> balances.put(balance.assetId(), balance));
+        known.forEach(this::put);
         money.image(image, moneyPools);
-        history.miss(MissingHistory.image(image, history.missing()));
-    }
-
-    /** Its past is not known. */
-    void restore(final MissingHistory missing)
-    {
-        history.miss(missing);
-        money.miss(missing);
     }
 
     void restore(final BalanceView balance, final long timeNs)
     {
-        balances.put(balance.assetId(), balance);
+        put(balance);
         updateTimeNs = timeNs;
-    }
-
-    /** Take an order as it was, open or ended. */
-    void restore(final OrderView order)
-    {
-        history.market(order.instrumentId()).orders.put(order.orderId(), order);
-        if (order.isOpen())
-        {
-            openOrders.put(order.orderId(), order);
-            byClientOrderId.put(order.clientOrderId(), order);
-        }
-    }
-
-    /** Of several orders with the same id of the client, the open one is found, else the one that ended last. */
-    void restoreEndedClientOrderIds()
-    {
-        history.orders().sorted(Comparator.comparingLong(OrderView::eventSeq).reversed())
-            .forEach((order) -> byClientOrderId.putIfAbsent(order.clientOrderId(), order));
     }
 }

@@ -1,10 +1,7 @@
 package io.lockstep.gateway.model;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 
 /** The last aggregate trades of one instrument. Mutable; only the read model's thread touches it. */
@@ -37,27 +34,15 @@ public final class AggregateTrades
             wanted, lastForgotten.firstTradeId(), lastForgotten.lastTradeId(), lastForgotten.timeNs());
     }
 
-    /**
-     * Those that began after a trade.
-     *
-     * @param tradeId of it.
-     * @return them, oldest first.
-     */
-    public List<AggregateTrade> after(final long tradeId)
+    /** The newest, which the next trade may still extend; null before the first. */
+    public AggregateTrade last()
     {
-        final List<AggregateTrade> later = new ArrayList<>();
-        final Iterator<AggregateTrade> newestFirst = trades.descendingIterator();
-        while (newestFirst.hasNext())
-        {
-            final AggregateTrade next = newestFirst.next();
-            if (next.firstTradeId() <= tradeId)
-            {
-                break;
-            }
-            later.add(next);
-        }
-        Collections.reverse(later);
-        return later;
+        return trades.peekLast();
+    }
+
+    int size()
+    {
+        return trades.size();
     }
 
     void add(final TradeView trade, final long arrivingOrderId)

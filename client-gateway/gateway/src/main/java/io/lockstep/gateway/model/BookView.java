@@ -206,6 +206,13 @@ public final class BookView
         return candles;
     }
 
+    long heapBytes()
+    {
+        return HeapEstimate.MARKET_BYTES + (bids.size() + asks.size()) * HeapEstimate.LEVEL_BYTES +
+            (trades.size() + aggregateTrades.size()) * HeapEstimate.MARKET_TRADE_BYTES +
+            (day.sliceCount() + fiveMinutes.sliceCount()) * HeapEstimate.WINDOW_SLICE_BYTES;
+    }
+
     void change(
         final Side side, final long price, final long quantityDelta, final int orderDelta, final long eventSeq)
     {

@@ -18,6 +18,11 @@ final class CandlePool
         this.maxCandles = maxCandles;
     }
 
+    int count()
+    {
+        return count;
+    }
+
     CandleSeries open(final long lengthMs, final int maxOfSeries)
     {
         final CandleSeries series = new CandleSeries(lengthMs, maxOfSeries);

@@ -1,10 +1,13 @@
 package io.lockstep.gateway.model;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -15,36 +18,78 @@ import java.util.function.UnaryOperator;
  */
 final class History<T extends HistoryEntry>
 {
-    private static final int INITIAL_ENTRIES = 2;
+    private static final int SHRINK_FACTOR = 4;
 
-    private final Deque<T> entries = new ArrayDeque<>(INITIAL_ENTRIES);
+    /** Null while it is empty. */
+    private Deque<T> entries;
+    private int peakSize;
     private long highestDroppedId;
     private long highestDroppedOrderId;
     private long firstDroppedNs = Long.MAX_VALUE;
     private long lastDroppedNs = -1;
     private long lastDroppedEventSeq;
-    /** Neighbours among the histories of the same length. */
+    /** Links of the pool's ring of histories with the same length. */
     History<T> previous;
     History<T> next;
 
+    /**
+     * An empty history.
+     *
+     * @param missing   the past that the model lacks; null for none.
+     * @param entryId   the highest id of this history's kind in that past.
+     * @param hasOrders whether its entries belong to orders.
+     */
+    static <T extends HistoryEntry> History<T> lacking(
+        final MissingHistory missing, final ToLongFunction<MissingHistory> entryId, final boolean hasOrders)
+    {
+        final History<T> history = new History<>();
+        if (null != missing)
+        {
+            history.highestDroppedId = entryId.applyAsLong(missing);
+            history.highestDroppedOrderId = hasOrders ? missing.orderId() : HistoryQuery.ANY_ORDER;
+            history.firstDroppedNs = 0;
+            history.lastDroppedNs = missing.timeNs();
+            history.lastDroppedEventSeq = missing.eventSeq();
+        }
+        return history;
+    }
+
+    /** Null when an empty history says the same, so that this one need not be kept. */
+    History<T> unlessLike(final History<T> empty)
+    {
+        final boolean isAlike = 0 == size() && highestDroppedId == empty.highestDroppedId &&
+            highestDroppedOrderId == empty.highestDroppedOrderId && firstDroppedNs == empty.firstDroppedNs &&
+            lastDroppedNs == empty.lastDroppedNs && lastDroppedEventSeq == empty.lastDroppedEventSeq;
+        return isAlike ? null : this;
+    }
+
     int size()
     {
-        return entries.size();
+        return null == entries ? 0 : entries.size();
     }
 
     Collection<T> entries()
     {
-        return Collections.unmodifiableCollection(entries);
+        return null == entries ? List.of() : Collections.unmodifiableCollection(entries);
     }
 
     void add(final T entry)
     {
+        if (null == entries)
+        {
+            entries = new ArrayDeque<>(1);
+        }
         entries.addLast(entry);
+        peakSize = Math.max(peakSize, entries.size());
     }
 
     /** Put another entry in the place of the newest that matches. */
     void replace(final Predicate<T> filter, final UnaryOperator<T> change)
     {
+        if (null == entries)
+        {
+            return;
+        }
         final Deque<T> newer = new ArrayDeque<>();
         while (!entries.isEmpty() && !filter.test(entries.getLast()))
         {
@@ -60,6 +105,12 @@ final class History<T extends HistoryEntry>
     T dropOldest()
     {
         final T oldest = entries.removeFirst();
+        if (entries.size() * SHRINK_FACTOR < peakSize)
+        {
+            // An ArrayDeque never shrinks, and every account may have had a long history once.
+            peakSize = entries.size();
+            entries = entries.isEmpty() ? null : new ArrayDeque<>(entries);
+        }
         highestDroppedId = Math.max(highestDroppedId, oldest.entryId());
         highestDroppedOrderId = Math.max(highestDroppedOrderId, oldest.orderId());
         firstDroppedNs = Math.min(firstDroppedNs, oldest.timeNs());
@@ -102,21 +153,16 @@ final class History<T extends HistoryEntry>
 
     void image(final ModelImage image, final T nothing, final UnaryOperator<T> entry)
     {
-        image.each(entries, nothing, entry);
+        final Collection<T> saved = image.isReading() ? new ArrayList<>() : entries();
+        image.each(saved, nothing, entry);
+        if (image.isReading())
+        {
+            saved.forEach(this::add);
+        }
         highestDroppedId = image.value(highestDroppedId);
         highestDroppedOrderId = image.value(highestDroppedOrderId);
         firstDroppedNs = image.value(firstDroppedNs);
         lastDroppedNs = image.value(lastDroppedNs);
         lastDroppedEventSeq = image.value(lastDroppedEventSeq);
-    }
-
-    /** Entries may be missing: up to these ids, this time and this event. */
-    void miss(final long entryId, final long orderId, final long timeNs, final long eventSeq)
-    {
-        highestDroppedId = entryId;
-        highestDroppedOrderId = orderId;
-        firstDroppedNs = 0;
-        lastDroppedNs = timeNs;
-        lastDroppedEventSeq = eventSeq;
     }
 }

@@ -6,16 +6,16 @@ import java.util.function.UnaryOperator;
 
 /**
  * Keeps all histories of one kind within two limits: the entries of one history, and the entries of all together. At
- * the second limit the longest history gives way, so a busy market never pushes out a quiet one. Mutable; only the
- * read model's thread touches it.
+ * the second limit the longest history loses its oldest entry, so a busy market never evicts a quiet one. Among equally
+ * long histories the least recently changed one goes first, so a new entry never evicts itself. Not thread-safe.
  *
- * @param <T> orders or trades.
+ * @param <T> the entries.
  */
 final class HistoryPool<T extends HistoryEntry>
 {
     private final int maxEntriesOfOne;
     private final int maxEntries;
-    /** First history of each length. */
+    /** For each length from 1, the least recently changed history in a ring of all with that length. */
     private final List<History<T>> byLength = new ArrayList<>();
     private int entryCount;
 
@@ -25,7 +25,12 @@ final class HistoryPool<T extends HistoryEntry>
         this.maxEntries = maxEntries;
     }
 
-    /** Add an entry to a history; returns the entry that made room for it, of whatever history, or null. */
+    int entryCount()
+    {
+        return entryCount;
+    }
+
+    /** Adds an entry to a history. Returns the entry that was evicted for it, of any history, or null. */
     T add(final History<T> history, final T entry)
     {
         unlink(history);
@@ -36,7 +41,7 @@ final class HistoryPool<T extends HistoryEntry>
         {
             return drop(history);
         }
-        return entryCount > maxEntries ? drop(byLength.get(byLength.size() - 1)) : null;
+        return entryCount > maxEntries ? drop(longest()) : null;
     }
 
     /** A history is no longer kept. */
@@ -46,14 +51,25 @@ final class HistoryPool<T extends HistoryEntry>
         entryCount -= history.size();
     }
 
-    void image(
-        final ModelImage image, final History<T> history, final T nothing, final UnaryOperator<T> entry)
+    /** Writes a history, or reads one into an empty history. Returns that history. */
+    History<T> image(final ModelImage image, final History<T> history, final T nothing, final UnaryOperator<T> entry)
     {
-        unlink(history);
-        entryCount -= history.size();
         history.image(image, nothing, entry);
-        entryCount += history.size();
-        link(history);
+        if (image.isReading())
+        {
+            entryCount += history.size();
+            link(history);
+        }
+        return history;
+    }
+
+    private History<T> longest()
+    {
+        while (null == byLength.get(byLength.size() - 1))
+        {
+            byLength.remove(byLength.size() - 1);
+        }
+        return byLength.get(byLength.size() - 1);
     }
 
     private T drop(final History<T> history)
@@ -68,39 +84,36 @@ final class HistoryPool<T extends HistoryEntry>
     private void link(final History<T> history)
     {
         final int length = history.size();
+        if (0 == length)
+        {
+            return;
+        }
         while (byLength.size() <= length)
         {
             byLength.add(null);
         }
         final History<T> first = byLength.get(length);
-        history.next = first;
-        if (null != first)
-        {
-            first.previous = history;
-        }
-        byLength.set(length, history);
+        history.next = null == first ? history : first;
+        history.previous = null == first ? history : first.previous;
+        history.previous.next = history;
+        history.next.previous = history;
+        byLength.set(length, history.next);
     }
 
     private void unlink(final History<T> history)
     {
         final int length = history.size();
-        if (null != history.next)
+        if (0 == length)
         {
-            history.next.previous = history.previous;
+            return;
         }
-        if (null != history.previous)
+        if (history == byLength.get(length))
         {
-            history.previous.next = history.next;
+            byLength.set(length, history == history.next ? null : history.next);
         }
-        else if (length < byLength.size() && history == byLength.get(length))
-        {
-            byLength.set(length, history.next);
-        }
+        history.previous.next = history.next;
+        history.next.previous = history.previous;
         history.previous = null;
         history.next = null;
-        while (!byLength.isEmpty() && null == byLength.get(byLength.size() - 1))
-        {
-            byLength.remove(byLength.size() - 1);
-        }
     }
 }

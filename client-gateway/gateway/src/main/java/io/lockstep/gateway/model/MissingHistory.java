@@ -18,8 +18,8 @@ record MissingHistory(long orderId, long tradeId, long timeNs, long eventSeq)
             return null;
         }
         final MissingHistory missing = null == known ? new MissingHistory(0, 0, 0, 0) : known;
-        return new MissingHistory(
+        return image.shared(new MissingHistory(
             image.value(missing.orderId), image.value(missing.tradeId), image.value(missing.timeNs),
-            image.value(missing.eventSeq));
+            image.value(missing.eventSeq)));
     }
 }

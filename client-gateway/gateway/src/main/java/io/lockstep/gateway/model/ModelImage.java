@@ -16,13 +16,14 @@ import java.util.function.UnaryOperator;
 public final class ModelImage
 {
     /** To be raised with every change of what is written. Images of older formats are read, of newer ones not. */
-    static final int FORMAT = 5;
+    static final int FORMAT = 6;
 
     private final boolean isReading;
     private final ExpandableArrayBuffer written;
     private final UnsafeBuffer read;
     private int format = FORMAT;
     private int position;
+    private MissingHistory lastMissing;
 
     private ModelImage(final boolean isReading, final ExpandableArrayBuffer written, final UnsafeBuffer read)
     {
@@ -97,6 +98,23 @@ public final class ModelImage
     boolean isReading()
     {
         return isReading;
+    }
+
+    /** After a start from a snapshot all accounts lack the same history, and share one object for it. */
+    MissingHistory shared(final MissingHistory missing)
+    {
+        if (!missing.equals(lastMissing))
+        {
+            lastMissing = missing;
+        }
+        return lastMissing;
+    }
+
+    /** Appends the bytes that were written to another image. */
+    void append(final ModelImage other)
+    {
+        written.putBytes(position, other.array(), 0, other.length());
+        position += other.length();
     }
 
     boolean hasMore()

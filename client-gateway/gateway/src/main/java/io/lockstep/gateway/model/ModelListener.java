@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.Side;
 
@@ -13,21 +14,6 @@ public interface ModelListener
     ModelListener NONE = new ModelListener()
     {
     };
-
-    /** What became of an order. Fills are told by {@link #onFill}. */
-    enum OrderChange
-    {
-        /** It exists, and trades or waits for its stop price. */
-        ACCEPTED,
-        /** It has reached its stop price and begins to trade. */
-        TRIGGERED,
-        /** It has another price or quantity. */
-        AMENDED,
-        /** It would have traded with its own account, and lost the quantity of that trade instead. */
-        DECREMENTED,
-        /** It ended before it was filled. */
-        ENDED
-    }
 
     /**
      * The quantity at a price has changed.

@@ -4,6 +4,7 @@ package io.lockstep.gateway.model;
 public final class ModelReader
 {
     private final ReadModel model = new ReadModel();
+    private final ModelState state = model.state();
     private int format;
     private boolean hasBegun;
     private boolean hasEnded;
@@ -33,20 +34,27 @@ public final class ModelReader
                     throw new IllegalArgumentException("format " + format + ", expected 1 to " + ModelImage.FORMAT);
                 }
                 image.format(format);
-                model.image(image);
+                state.image(image);
                 hasBegun = true;
             }
             case ACCOUNTS ->
             {
                 while (image.hasMore())
                 {
-                    model.imageOfAccount(image, 0);
+                    state.imageOfAccount(image, 0, true);
                 }
             }
-            case BOOK -> model.imageOfBook(image, 0);
+            case OPEN_ORDERS ->
+            {
+                while (image.hasMore())
+                {
+                    state.orders.imageOfOpenOrder(image, OrderCodec.BLANK);
+                }
+            }
+            case BOOK -> state.imageOfBook(image, 0);
             default ->
             {
-                model.restoredUntil(image.value(0L));
+                state.restoredEventSeq = image.value(0L);
                 hasEnded = true;
             }
         }

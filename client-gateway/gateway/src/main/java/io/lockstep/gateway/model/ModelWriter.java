@@ -10,6 +10,8 @@ import io.lockstep.projection.Instrument;
 public final class ModelWriter
 {
     private static final int PART_LENGTH = 64 * 1024;
+    private static final int ORDER_LENGTH = 200;
+    private static final int SINCE_OPEN_ORDERS = 6;
 
     /** What a part has. */
     enum Part
@@ -21,12 +23,14 @@ public final class ModelWriter
         /** The trades of a book. */
         BOOK,
         /** The last part. */
-        END
+        END,
+        /** Open orders of the account before, which has too many for one part. Since format 6. */
+        OPEN_ORDERS
     }
 
-    private final ReadModel model;
+    private final ModelState model;
     private final int partLength;
-    private final long[] accountIds;
+    private final int accountCount;
     private int[] instrumentIds;
     private int nextAccount;
     private int nextBook;
@@ -44,9 +48,11 @@ public final class ModelWriter
 
     ModelWriter(final ReadModel model, final int partLength)
     {
-        this.model = model;
+        this.model = model.state();
         this.partLength = partLength;
-        this.accountIds = model.accountIds();
+        this.accountCount = this.model.accounts.size();
+        // An earlier writer may have been abandoned.
+        this.model.cursor = null;
     }
 
     /**
@@ -57,6 +63,10 @@ public final class ModelWriter
      */
     public boolean write(final ModelImage image)
     {
+        if (isOverrun())
+        {
+            throw new IllegalStateException("the model has changed too fast to be written");
+        }
         last = next();
         image.value(last.ordinal());
         switch (last)
@@ -66,17 +76,30 @@ public final class ModelWriter
                 image.value(image.format());
                 model.image(image);
             }
-            case ACCOUNTS ->
-            {
-                while (nextAccount < accountIds.length && image.length() < partLength)
-                {
-                    model.imageOfAccount(image, accountIds[nextAccount++]);
-                }
-            }
+            case ACCOUNTS -> writeAccounts(image);
+            case OPEN_ORDERS -> model.cursor = model.cursor.write(image, partLength) ? model.cursor : null;
             case BOOK -> model.imageOfBook(image, instrumentIds[nextBook++]);
-            default -> image.value(model.eventSeq());
+            default -> image.value(model.eventSeq);
         }
         return Part.END != last;
+    }
+
+    /** Whether the model has changed too fast for this writer. The parts so far are then useless. */
+    public boolean isOverrun()
+    {
+        return null != model.cursor && model.cursor.isOverrun();
+    }
+
+    private void writeAccounts(final ModelImage image)
+    {
+        while (nextAccount < accountCount && image.length() < partLength && null == model.cursor)
+        {
+            final AccountView account = model.accounts.get(nextAccount++);
+            final int openOrders = account.markets().stream().mapToInt((market) -> market.openOrders.size()).sum();
+            final boolean isLarge = image.isSince(SINCE_OPEN_ORDERS) && openOrders > partLength / ORDER_LENGTH;
+            model.imageOfAccount(image, account.accountId(), !isLarge);
+            model.cursor = isLarge ? new OpenOrderCursor(model.orders, account, model.eventSeq) : null;
+        }
     }
 
     private Part next()
@@ -85,14 +108,18 @@ public final class ModelWriter
         {
             return Part.COMMON;
         }
-        if (nextAccount < accountIds.length)
+        if (null != model.cursor)
+        {
+            return Part.OPEN_ORDERS;
+        }
+        if (nextAccount < accountCount)
         {
             return Part.ACCOUNTS;
         }
         if (null == instrumentIds)
         {
             // Books come last: what changed their levels last is known only when no account has older events.
-            instrumentIds = model.referenceData().instruments().stream().mapToInt(Instrument::instrumentId).toArray();
+            instrumentIds = model.referenceData.instruments().stream().mapToInt(Instrument::instrumentId).toArray();
         }
         return nextBook < instrumentIds.length ? Part.BOOK : Part.END;
     }

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderView;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.List;
@@ -49,6 +50,11 @@ public final class OrderAmendments
             orderId <= lastMissingOrderId ? lastMissingEventSeq : 0, null == known ? 0 : known.highestDroppedId());
     }
 
+    int count()
+    {
+        return pool.entryCount();
+    }
+
     void add(final long orderId, final OrderAmendment amendment)
     {
         pool.add(byOrderId.computeIfAbsent(orderId, (id) -> new History<>()), amendment);
@@ -68,7 +74,7 @@ public final class OrderAmendments
     void miss(final OrderView order)
     {
         lastMissingOrderId = Math.max(lastMissingOrderId, order.orderId());
-        lastMissingEventSeq = Math.max(lastMissingEventSeq, order.eventSeq());
+        lastMissingEventSeq = Math.max(lastMissingEventSeq, order.updateEventSeq());
     }
 
     /** What belongs to no order. */

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 
@@ -22,7 +23,7 @@ public final class OrderListView
     private final String clientListId;
     private final long createTimeNs;
     private final int orderCount;
-    private final List<OrderState> orders = new ArrayList<>();
+    private final List<OrderState> orders = new ArrayList<>(2);
     private int endedCount;
     private long updateTimeNs;
 
@@ -112,9 +113,9 @@ public final class OrderListView
         list.endedCount = image.value(known.endedCount);
         list.updateTimeNs = image.value(known.updateTimeNs);
         list.orders.addAll(known.orders);
-        image.each(list.orders, null, (order) ->
+        image.each(list.orders, OrderCodec.BLANK, (order) ->
         {
-            final OrderView own = OrderView.image(image, (OrderView)order);
+            final OrderView own = OrderCodec.image(image, (OrderView)order);
             final OrderView same = kept.apply(own.orderId());
             return null == same ? own : same;
         });
@@ -124,7 +125,7 @@ public final class OrderListView
     /** The event that last changed an order of the model's. */
     long eventSeq()
     {
-        return orders.stream().mapToLong((order) -> ((OrderView)order).eventSeq()).max().orElse(0);
+        return orders.stream().mapToLong((order) -> ((OrderView)order).updateEventSeq()).max().orElse(0);
     }
 
     int orderCount()

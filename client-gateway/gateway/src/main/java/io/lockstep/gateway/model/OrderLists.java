@@ -1,6 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -36,9 +37,10 @@ public final class OrderLists
     private final Queue<OrderListView> ended = new PriorityQueue<>(
         Comparator.comparingLong(OrderListView::updateTimeNs).thenComparingLong(OrderListView::orderListId));
     /** By account: up to where lists may no longer be kept. The time is that of placing. */
-    private final Map<Long, MissingHistory> missing = new HashMap<>();
+    private final Long2ObjectHashMap<MissingHistory> missing = new Long2ObjectHashMap<>();
     private final int maxEndedLists;
     private OrderListView arriving;
+    private int count;
 
     OrderLists(final int maxEndedLists)
     {
@@ -48,6 +50,7 @@ public final class OrderLists
     void created(final OrderListCreatedDecoder event, final long timeNs)
     {
         arriving = new OrderListView(event, timeNs);
+        count++;
         byAccount.computeIfAbsent(event.accountId(), (id) -> new TreeMap<>()).put(event.orderListId(), arriving);
     }
 
@@ -86,9 +89,28 @@ public final class OrderLists
         return list;
     }
 
+    int count()
+    {
+        return count;
+    }
+
+    /** An open order as its list holds it; null when it is in no list. */
+    OrderView openOrder(final long orderId)
+    {
+        final OrderListView list = openByOrderId.get(orderId);
+        return null == list ? null :
+            (OrderView)list.orders().stream().filter((order) -> orderId == order.orderId()).findFirst().orElseThrow();
+    }
+
     private void drop(final OrderListView list)
     {
-        byAccount.get(list.accountId()).remove(list.orderListId());
+        final NavigableMap<Long, OrderListView> own = byAccount.get(list.accountId());
+        own.remove(list.orderListId());
+        if (own.isEmpty())
+        {
+            byAccount.remove(list.accountId());
+        }
+        count--;
         final MissingHistory before = missing.getOrDefault(list.accountId(), NOTHING);
         missing.put(list.accountId(), new MissingHistory(
             Math.max(before.orderId(), list.orderListId()), 0, Math.max(before.timeNs(), list.createTimeNs()),
@@ -187,6 +209,7 @@ public final class OrderLists
     void restore(final OrderListView list)
     {
         byAccount.computeIfAbsent(list.accountId(), (id) -> new TreeMap<>()).put(list.orderListId(), list);
+        count++;
         if (list.isDone())
         {
             ended.add(list);

@@ -75,6 +75,11 @@ public final class OrderRates
         ofAll = ofAll();
     }
 
+    int entryCount()
+    {
+        return own.size() + placed.size();
+    }
+
     void placed(final long accountId, final long timeNs)
     {
         if (null != ofAll)

@@ -2,10 +2,15 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderProgress;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderTerms;
+import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
@@ -42,6 +47,7 @@ public final class SnapshotModel
     private final FeeRecordDecoder fees = new FeeRecordDecoder();
     private final SnapshotEndDecoder end = new SnapshotEndDecoder();
     private final ReadModel model = new ReadModel();
+    private final ModelState state = model.state();
     private MissingHistory missing;
     private long eventPosition;
     private long chainHash;
@@ -166,12 +172,16 @@ public final class SnapshotModel
         chainHash = record.chainHash();
         missing = new MissingHistory(
             record.nextOrderId() - 1, record.nextTradeId() - 1, record.lastTimeNs(), record.eventSeq());
-        model.restore(record.chainId(), REVENUE_ACCOUNT_ID, missing);
+        state.chainId = record.chainId();
+        state.revenueAccountId = REVENUE_ACCOUNT_ID;
+        state.missing = missing;
+        state.eventSeq = missing.eventSeq();
+        state.clusterTimeNs = missing.timeNs();
     }
 
     private void onAsset(final AssetRecordDecoder record)
     {
-        model.restore(new Asset(record.assetId(), record.code(), record.scale()));
+        state.referenceData = state.referenceData.with(new Asset(record.assetId(), record.code(), record.scale()));
     }
 
     private void onInstrument(final InstrumentRecordDecoder record)
@@ -189,15 +199,19 @@ public final class SnapshotModel
             throw new IllegalArgumentException("the name of " + restored.symbol() + " depends on older events");
         }
         final long lastTicks = record.lastTradePriceTicks();
-        model.restore(restored, InstrumentRecordDecoder.lastTradePriceTicksNullValue() == lastTicks ?
-            OrderState.NONE : lastTicks * record.tickSize());
+        state.referenceData = known.with(restored);
+        final BookView book = state.bookOf(restored.instrumentId());
+        if (InstrumentRecordDecoder.lastTradePriceTicksNullValue() != lastTicks)
+        {
+            book.miss(new TradeView(missing.tradeId(), lastTicks * record.tickSize(), 0, 0, missing.timeNs(), false));
+        }
     }
 
     private void onAccount(final AccountRecordDecoder record)
     {
-        final AccountView restored = model.restore(record.accountId());
+        final AccountView restored = state.accountOf(record.accountId());
         restored.change(record.accountStatus(), record.feeGroupId());
-        restored.restore(missing);
+        restored.money().miss(missing);
         model.orderLists().miss(record.accountId(), missing);
     }
 
@@ -207,14 +221,15 @@ public final class SnapshotModel
         {
             return; // the core has room for it, and it never changed
         }
-        model.restore(record.accountId()).restore(
+        state.balanceCount++;
+        state.accountOf(record.accountId()).restore(
             new BalanceView(record.assetId(), record.available(), record.held(), record.version()),
             missing.timeNs());
     }
 
     private void onFees(final FeeRecordDecoder record)
     {
-        model.changeFees(
+        state.changeFees(
             record.feeGroupId(),
             FeeRecordDecoder.instrumentIdNullValue() == record.instrumentId() ? 0 : record.instrumentId(),
             record.makerFeePpm(), record.takerFeePpm());
@@ -239,25 +254,27 @@ public final class SnapshotModel
         final Instrument where = model.referenceData().instrument(record.instrumentId());
         final long tick = where.tickSize();
         final long lot = where.lotSize();
-        final OrderView restored = new OrderView(new OrderTerms(
+        final OrderTerms terms = new OrderTerms(
             record.orderId(), record.accountId(), record.instrumentId(), record.clientOrderId(),
             times(record.priceTicks(), tick), times(record.quantityLots(), lot), record.quoteQuantity(),
             times(record.stopPriceTicks(), tick), times(record.displayLots(), lot), record.expireTimeNs(),
             record.side(), record.orderType(), record.timeInForce(), record.selfTradePrevention(),
-            record.createTimeNs(), 0));
+            record.createTimeNs(), OrderView.NO_ORDER);
         final boolean isWaiting =
             isPending || (OrderState.isConditional(record.orderType()) && Bool.TRUE != record.triggered());
-        restored.restore(
+        final boolean hasFills = 0 != record.cumLots();
+        final OrderStatus status = isPending ? OrderStatus.PENDING_NEW : isWaiting ? OrderStatus.PENDING_TRIGGER :
+            hasFills ? OrderStatus.PARTIALLY_FILLED : OrderStatus.NEW;
+        // A snapshot has only the time of creation. Its own time stands for later changes.
+        final OrderView restored = new OrderView(terms, new OrderProgress(
             record.leavesLots() * lot, isWaiting ? 0 : record.shownLots() * lot, record.cumLots() * lot,
-            record.cumQuoteAmount(), isWaiting, missing);
-        restored.trailingDelta(trailingDelta);
+            record.cumQuoteAmount(), isWaiting ? OrderState.NONE : record.createTimeNs(),
+            hasFills ? missing.timeNs() : record.createTimeNs(), missing.eventSeq(), status, CloseReason.NONE, true,
+            OrderState.NO_LIST, trailingDelta, OrderState.NONE));
         trailingDelta = 0;
-        if (isPending)
-        {
-            restored.pend();
-            isPending = false;
-        }
-        model.restore(restored);
+        isPending = false;
+        state.orders.restore(restored);
+        state.orders.amendments.miss(restored);
     }
 
     /** It comes after its orders, of which one is open. */
@@ -276,7 +293,7 @@ public final class SnapshotModel
         {
             open = model.order(first + i);
         }
-        model.restore(new OrderListView(
+        state.orders.restore(new OrderListView(
             first, record.accountId(), open.instrumentId(), record.contingencyType(), record.clientListId(),
             orderCount, open.createTimeNs()));
     }

@@ -104,6 +104,11 @@ final class TradeWindow
         this.maxSlices = maxSlices;
     }
 
+    int sliceCount()
+    {
+        return slices.size();
+    }
+
     void add(final TradeView trade)
     {
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(trade.timeNs());

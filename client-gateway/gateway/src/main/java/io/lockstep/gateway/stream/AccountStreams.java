@@ -4,33 +4,35 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
-import io.lockstep.gateway.model.ModelListener.OrderChange;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.Asset;
+import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tells the owners of accounts what happens to their orders and balances. What a command did is told when it is
- * complete: first the orders, then the balances that came of it. Only the read model's thread touches it.
+ * Publishes the changes of orders and balances to their owners. For each command the orders come first, then the lists,
+ * then the balances. Only the read model's thread touches it.
  */
 final class AccountStreams
 {
     private final StreamHub hub;
-    private final Outbox outbox;
+    private final EventQueue queue;
     private final ReadModel model;
-    private final List<ExecutionReport> reports = new ArrayList<>();
+    private final List<ExecutionReport> stopReports = new ArrayList<>();
     private final List<ListStatus> lists = new ArrayList<>();
     private final List<Movement> movements = new ArrayList<>();
-    private final Map<Long, Set<Integer>> changedAssets = new LinkedHashMap<>();
+    private final Map<Long, Set<Integer>> changedAssets = new TreeMap<>();
+    /** Orders by quote quantity are takers, so only one trades at a time. */
+    private ExecutionReport lastQuoteFill;
 
     /** Money that came or went outside of orders. */
     private record Movement(long accountId, int assetId, long amount)
@@ -42,10 +44,10 @@ final class AccountStreams
     {
     }
 
-    AccountStreams(final StreamHub hub, final Outbox outbox, final ReadModel model)
+    AccountStreams(final StreamHub hub, final EventQueue queue, final ReadModel model)
     {
         this.hub = hub;
-        this.outbox = outbox;
+        this.queue = queue;
         this.model = model;
     }
 
@@ -57,12 +59,26 @@ final class AccountStreams
 
     void onOrder(final OrderState order, final OrderChange change, final AccountTrade fill)
     {
-        if (isWanted(order.accountId()))
+        if (OrderChange.COMPLETED == change)
+        {
+            if (null != lastQuoteFill && order == lastQuoteFill.order())
+            {
+                lastQuoteFill.complete();
+            }
+        }
+        else if (isWanted(order.accountId()))
         {
             final ExecutionReport report =
                 new ExecutionReport(order, change, fill, model.eventSeq(), model.clusterTimeNs());
-            reports.forEach((earlier) -> earlier.followedBy(report));
-            reports.add(report);
+            if (null != fill && OrderState.NONE == order.quantity())
+            {
+                lastQuoteFill = report;
+            }
+            if (order.isConditional())
+            {
+                stopReports.add(report);
+            }
+            publish(report, model.referenceData());
         }
     }
 
@@ -92,24 +108,27 @@ final class AccountStreams
 
     void onCommandEnd()
     {
-        if (!changedAssets.isEmpty() || !reports.isEmpty())
-        {
-            final ReferenceData data = model.referenceData();
-            reports.forEach((report) -> publish(report, data));
-            lists.forEach((status) -> publish(status, data));
-            // Clients add a movement to what they know; the balance that follows it is right in any case.
-            movements.forEach((movement) -> publish(movement, data));
-            changedAssets.forEach((accountId, assetIds) -> publish(model.account(accountId), assetIds, data));
-            reports.clear();
-            lists.clear();
-            movements.clear();
-            changedAssets.clear();
-        }
+        final ReferenceData data = model.referenceData();
+        stopReports.forEach(ExecutionReport::onCommandEnd);
+        lists.forEach((status) -> publish(status, data));
+        // Clients add a movement to what they know; the balance that follows it is right in any case.
+        movements.forEach((movement) -> publish(movement, data));
+        changedAssets.forEach((accountId, assetIds) -> publish(model.account(accountId), assetIds, data));
+        clear();
+    }
+
+    void clear()
+    {
+        stopReports.clear();
+        lists.clear();
+        movements.clear();
+        changedAssets.clear();
+        lastQuoteFill = null;
     }
 
     private void publish(final ExecutionReport report, final ReferenceData data)
     {
-        outbox.add(hub.accountTopics(report.accountId()), (json, times) -> report.write(
+        queue.add(hub.accountTopics(report.order().accountId()), (json, times) -> report.write(
             json, times, data.instrument(report.instrumentId()), data.asset(report.feeAssetId())));
     }
 
@@ -117,10 +136,12 @@ final class AccountStreams
     {
         final OrderListView list = status.list();
         final String symbol = data.instrument(list.instrumentId()).compactSymbol();
-        outbox.add(hub.accountTopics(list.accountId()), (json, times) ->
+        final long timeNs = model.clusterTimeNs();
+        final long updateTimeNs = list.updateTimeNs();
+        queue.add(hub.accountTopics(list.accountId()), (json, times) ->
         {
             json.writeStringField("e", "listStatus");
-            json.writeNumberField("E", times.of(model.clusterTimeNs()));
+            json.writeNumberField("E", times.of(timeNs));
             json.writeStringField("s", symbol);
             json.writeNumberField("g", list.orderListId());
             json.writeStringField("c", OrderListView.typeName(list.contingencyType()));
@@ -128,7 +149,7 @@ final class AccountStreams
             json.writeStringField("L", status.isDone() ? list.statusName() : "EXECUTING");
             json.writeStringField("r", "NONE");
             json.writeStringField("C", list.clientListId());
-            json.writeNumberField("T", times.of(list.updateTimeNs()));
+            json.writeNumberField("T", times.of(updateTimeNs));
             json.writeArrayFieldStart("O");
             for (final OrderState order : list.orders())
             {
@@ -145,28 +166,31 @@ final class AccountStreams
     private void publish(final Movement movement, final ReferenceData data)
     {
         final Asset asset = data.asset(movement.assetId());
-        outbox.add(hub.accountTopics(movement.accountId()), (json, times) ->
+        final long timeNs = model.clusterTimeNs();
+        queue.add(hub.accountTopics(movement.accountId()), (json, times) ->
         {
             json.writeStringField("e", "balanceUpdate");
-            json.writeNumberField("E", times.of(model.clusterTimeNs()));
+            json.writeNumberField("E", times.of(timeNs));
             json.writeStringField("a", asset.code());
             json.writeStringField("d", Decimals.toText(movement.amount(), asset.scale()));
-            json.writeNumberField("T", times.of(model.clusterTimeNs()));
+            json.writeNumberField("T", times.of(timeNs));
         });
     }
 
     private void publish(final AccountView account, final Set<Integer> assetIds, final ReferenceData data)
     {
-        outbox.add(hub.accountTopics(account.accountId()), (json, times) ->
+        final long timeNs = model.clusterTimeNs();
+        final long updateTimeNs = account.updateTimeNs();
+        final List<BalanceView> balances = assetIds.stream().map(account::balance).toList();
+        queue.add(hub.accountTopics(account.accountId()), (json, times) ->
         {
             json.writeStringField("e", "outboundAccountPosition");
-            json.writeNumberField("E", times.of(model.clusterTimeNs()));
-            json.writeNumberField("u", times.of(account.updateTimeNs()));
+            json.writeNumberField("E", times.of(timeNs));
+            json.writeNumberField("u", times.of(updateTimeNs));
             json.writeArrayFieldStart("B");
-            for (final int assetId : assetIds)
+            for (final BalanceView balance : balances)
             {
-                final Asset asset = data.asset(assetId);
-                final BalanceView balance = account.balance(assetId);
+                final Asset asset = data.asset(balance.assetId());
                 json.writeStartObject();
                 json.writeStringField("a", asset.code());
                 json.writeStringField("f", Decimals.toText(balance.available(), asset.scale()));

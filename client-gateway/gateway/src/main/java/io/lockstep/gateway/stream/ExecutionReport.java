@@ -3,10 +3,10 @@ package io.lockstep.gateway.stream;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.ModelListener.OrderChange;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -17,7 +17,7 @@ import io.lockstep.sbe.common.TimeInForce;
 import java.io.IOException;
 
 /**
- * One event of an order. The order goes on changing, so what can change of it is kept here. One thread.
+ * One event of an order. It is encoded after its command or later, so it copies the fields that can change.
  */
 final class ExecutionReport
 {
@@ -37,6 +37,7 @@ final class ExecutionReport
     private final long workingTimeNs;
     private final CloseReason closeReason;
     private OrderStatus status;
+    private long trailingTimeNs = OrderState.NONE;
 
     /**
      * A report on an order as it is now.
@@ -70,9 +71,9 @@ final class ExecutionReport
         this.status = order.status();
     }
 
-    long accountId()
+    OrderState order()
     {
-        return order.accountId();
+        return order;
     }
 
     int instrumentId()
@@ -86,13 +87,25 @@ final class ExecutionReport
         return null == fill ? 0 : fill.feeAssetId();
     }
 
-    /** A market order by quote amount looks filled after each trade. Another event of it says that it was not. */
-    void followedBy(final ExecutionReport next)
+    /** This fill has turned out to be the last of an order by quote quantity. */
+    void complete()
     {
-        if (order == next.order && OrderStatus.FILLED == status)
-        {
-            status = OrderStatus.PARTIALLY_FILLED;
-        }
+        status = OrderStatus.FILLED;
+    }
+
+    /** A stop begins to trail in an event of its own, so this is known only at the end of the command. */
+    void onCommandEnd()
+    {
+        trailingTimeNs = order.trailingTimeNs();
+    }
+
+    /**
+     * An order by quote quantity has the same quantity in all its reports. A market order closes in its command, so it
+     * has the quantity that it executed. A stop is reported long before that is known, so it has none.
+     */
+    private long reportedQuantity()
+    {
+        return OrderState.NONE != quantity || order.isConditional() ? quantity : order.cumQuantity();
     }
 
     private String executionType()
@@ -126,16 +139,16 @@ final class ExecutionReport
         json.writeStringField("S", order.side().name());
         json.writeStringField("o", order.orderType().name());
         json.writeStringField("f", order.timeInForce().name());
-        decimal(json, "q", OrderState.NONE == quantity ? cumQuantity : quantity, quantityScale);
+        decimal(json, "q", reportedQuantity(), quantityScale);
         decimal(json, "p", price, priceScale);
         decimal(json, "P", order.stopPrice(), priceScale);
         if (0 != order.trailingDelta())
         {
             json.writeNumberField("d", order.trailingDelta());
         }
-        if (OrderState.NONE != order.trailingTimeNs())
+        if (OrderState.NONE != trailingTimeNs)
         {
-            json.writeNumberField("D", times.of(order.trailingTimeNs()));
+            json.writeNumberField("D", times.of(trailingTimeNs));
         }
         decimal(json, "F", order.displayQuantity(), quantityScale);
         json.writeNumberField("g", order.orderListId());

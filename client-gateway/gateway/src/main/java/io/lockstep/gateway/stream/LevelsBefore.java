@@ -13,8 +13,8 @@ import java.util.Map;
  */
 final class LevelsBefore
 {
-    private final Map<Long, BigInteger> bids = new HashMap<>();
-    private final Map<Long, BigInteger> asks = new HashMap<>();
+    private Map<Long, BigInteger> bids = new HashMap<>();
+    private Map<Long, BigInteger> asks = new HashMap<>();
     private final BookView book;
 
     LevelsBefore(final BookView book)
@@ -34,7 +34,11 @@ final class LevelsBefore
     /** The command is complete. Returns whether any level differs. */
     boolean moveTo(final LevelChanges changes)
     {
-        return move(Side.BUY, bids, changes) | move(Side.SELL, asks, changes);
+        final boolean hasChanged = move(Side.BUY, bids, changes) | move(Side.SELL, asks, changes);
+        // A cleared map keeps its table, and every later command would scan that of the largest sweep.
+        bids = new HashMap<>();
+        asks = new HashMap<>();
+        return hasChanged;
     }
 
     private boolean move(final Side side, final Map<Long, BigInteger> quantities, final LevelChanges changes)
@@ -48,7 +52,6 @@ final class LevelsBefore
                 hasChanged = true;
             }
         }
-        quantities.clear();
         return hasChanged;
     }
 }

@@ -4,6 +4,7 @@ import io.lockstep.gateway.stream.Subscription.Reader;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.concurrent.EventExecutor;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -47,9 +48,14 @@ final class LoopReaders
 
     void loseAll()
     {
+        lose(byTopic.keySet());
+    }
+
+    void lose(final Collection<Topic> topics)
+    {
         final Set<Reader> readers = new HashSet<>();
-        byTopic.values().forEach((subscriptions) ->
-            subscriptions.forEach((subscription) -> readers.add(subscription.reader())));
+        topics.forEach((topic) ->
+            byTopic.getOrDefault(topic, Set.of()).forEach((subscription) -> readers.add(subscription.reader())));
         readers.forEach(Reader::onLoss);
     }
 

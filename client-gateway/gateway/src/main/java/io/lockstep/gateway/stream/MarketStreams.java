@@ -16,6 +16,7 @@ final class MarketStreams
 {
     private final Instrument instrument;
     private final Outbox outbox;
+    private final EventQueue queue;
     private final BookView book;
     private final List<Topic> trades;
     private final List<Topic> aggregateTrades;
@@ -27,10 +28,18 @@ final class MarketStreams
     private final LevelChanges fastChanges;
     private final LevelChanges slowChanges;
     private long lastAggregateId;
+    /** The aggregate trade that the present command may still extend, or null. */
+    private AggregateTrade growing;
     private BestPrices lastBestPrices;
 
-    MarketStreams(final Instrument instrument, final BookView book, final StreamHub hub, final Outbox outbox)
+    MarketStreams(
+        final Instrument instrument,
+        final BookView book,
+        final StreamHub hub,
+        final Outbox outbox,
+        final EventQueue queue)
     {
+        this.queue = queue;
         this.instrument = instrument;
         this.book = book;
         this.outbox = outbox;
@@ -60,7 +69,13 @@ final class MarketStreams
 
     void onTrade(final TradeView trade, final long eventTimeNs)
     {
-        outbox.add(trades, (json, times) ->
+        final AggregateTrade aggregate = book.aggregateTrades().last();
+        if (null != growing && growing.firstTradeId() != aggregate.firstTradeId())
+        {
+            publishAggregate(eventTimeNs);
+        }
+        growing = aggregate;
+        queue.add(trades, (json, times) ->
         {
             begin(json, "trade", times.of(eventTimeNs));
             json.writeNumberField("t", trade.tradeId());
@@ -72,12 +87,15 @@ final class MarketStreams
         });
     }
 
-    void onCommandEnd(final long eventTimeNs)
+    /** The aggregate trade that was growing is complete. */
+    void publishAggregate(final long eventTimeNs)
     {
-        for (final AggregateTrade trade : book.aggregateTrades().after(lastAggregateId))
+        final AggregateTrade trade = growing;
+        growing = null;
+        if (null != trade && trade.firstTradeId() > lastAggregateId)
         {
             lastAggregateId = trade.firstTradeId();
-            outbox.add(aggregateTrades, (json, times) ->
+            queue.add(aggregateTrades, (json, times) ->
             {
                 begin(json, "aggTrade", times.of(eventTimeNs));
                 json.writeNumberField("a", trade.firstTradeId());
@@ -90,6 +108,10 @@ final class MarketStreams
                 json.writeBooleanField("M", true);
             });
         }
+    }
+
+    void onCommandEnd()
+    {
         if (levelsBefore.moveTo(fastChanges) && Outbox.isWanted(bestPrices))
         {
             publishBestPrices(Topic.takeNewReader(bestPrices));

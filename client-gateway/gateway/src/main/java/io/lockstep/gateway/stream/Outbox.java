@@ -73,9 +73,10 @@ final class Outbox
         return topics.get(0).isWanted() || topics.get(1).isWanted();
     }
 
-    void add(final List<Topic> topics, final Event event)
+    /** Returns the length of its message in bytes; 0 when no reader wants it. */
+    int add(final List<Topic> topics, final Event event)
     {
-        publish(topics, (json, times) -> writeObject(json, times, event));
+        return publish(topics, (json, times) -> writeObject(json, times, event));
     }
 
     /** One message for several events; none when there are none. */
@@ -102,8 +103,9 @@ final class Outbox
         json.writeEndObject();
     }
 
-    private void publish(final List<Topic> topics, final Event value)
+    private int publish(final List<Topic> topics, final Event value)
     {
+        int length = 0;
         for (final Topic topic : topics)
         {
             if (topic.isWanted())
@@ -118,8 +120,10 @@ final class Outbox
                     throw new UncheckedIOException(ex);
                 }
                 messages.add(new StreamMessage(topic, bytes.toByteArray()));
+                length = bytes.size();
             }
         }
+        return length;
     }
 
     void clear()

@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +23,7 @@ public final class StreamHub
     private final Queue<List<Topic>> newTopics = new ConcurrentLinkedQueue<>();
     private final Map<Long, List<Topic>> accountTopics = new ConcurrentHashMap<>();
     private final Map<EventExecutor, LoopReaders> loops = new ConcurrentHashMap<>();
+    private final AtomicInteger pendingBarriers = new AtomicInteger();
 
     /**
      * A topic that everybody may read.
@@ -57,7 +59,7 @@ public final class StreamHub
     {
         if (loops.computeIfAbsent(loop, LoopReaders::new).add(subscription))
         {
-            subscription.topic().join();
+            subscription.topic().join(subscription);
         }
     }
 
@@ -72,7 +74,7 @@ public final class StreamHub
         final LoopReaders readers = loops.get(loop);
         if (null != readers && readers.remove(subscription))
         {
-            subscription.topic().leave();
+            subscription.topic().leave(subscription);
         }
     }
 
@@ -109,6 +111,27 @@ public final class StreamHub
     void loseAll()
     {
         onLoops(LoopReaders::loseAll);
+    }
+
+    /** Messages of one stream were discarded. */
+    void lose(final List<Topic> lost)
+    {
+        onLoops((readers) -> readers.lose(lost));
+    }
+
+    /** Queues a barrier on every event loop, behind the messages published so far. */
+    void postBarrier()
+    {
+        loops.keySet().stream().filter((loop) -> !loop.isShuttingDown()).forEach((loop) ->
+        {
+            pendingBarriers.incrementAndGet();
+            loop.execute(pendingBarriers::decrementAndGet);
+        });
+    }
+
+    boolean isBarrierPassed()
+    {
+        return 0 == pendingBarriers.get();
     }
 
     private void onLoops(final Consumer<LoopReaders> task)

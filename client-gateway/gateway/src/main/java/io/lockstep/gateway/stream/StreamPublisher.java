@@ -6,6 +6,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Side;
@@ -32,9 +33,12 @@ public final class StreamPublisher implements ModelObserver
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int TICKS_PER_SECOND = 10;
     private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A queued report keeps about 250 bytes alive, so the backlogs take at most an eighth of the heap. */
+    private static final long HEAP_BYTES_PER_MESSAGE = 2_048;
 
     private final StreamHub hub;
     private final Outbox outbox;
+    private final EventQueue queue;
     private final LongSupplier epochMicros;
     private final TickerStreams tickers;
     private final Map<Integer, MarketStreams> markets = new TreeMap<>();
@@ -45,6 +49,7 @@ public final class StreamPublisher implements ModelObserver
     private ReferenceData referenceData;
     private long nextTickNs;
     private int ticks;
+    private boolean isStopped;
 
     /**
      * A publisher.
@@ -57,6 +62,7 @@ public final class StreamPublisher implements ModelObserver
         this.hub = hub;
         this.epochMicros = epochMicros;
         this.outbox = new Outbox(hub);
+        this.queue = new EventQueue(hub, outbox, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
         this.tickers = new TickerStreams(hub, outbox);
     }
 
@@ -64,7 +70,7 @@ public final class StreamPublisher implements ModelObserver
     public void onReady(final ReadModel readModel, final long nowNs)
     {
         model = readModel;
-        accounts = new AccountStreams(hub, outbox, readModel);
+        accounts = new AccountStreams(hub, queue, readModel);
         nextTickNs = nowNs + TICK_NS;
         findMarkets();
     }
@@ -79,7 +85,7 @@ public final class StreamPublisher implements ModelObserver
                 markets.computeIfAbsent(instrument.instrumentId(), (instrumentId) ->
                 {
                     final MarketStreams market =
-                        new MarketStreams(instrument, model.book(instrumentId), hub, outbox);
+                        new MarketStreams(instrument, model.book(instrumentId), hub, outbox, queue);
                     marketsByName.put(instrument.compactSymbol().toLowerCase(Locale.ROOT), market);
                     tickers.add(instrument, model.book(instrumentId));
                     return market;
@@ -140,7 +146,9 @@ public final class StreamPublisher implements ModelObserver
         guarded(() ->
         {
             accounts.onCommandEnd();
-            changed.forEach((market) -> market.onCommandEnd(model.clusterTimeNs()));
+            changed.forEach((market) -> market.publishAggregate(model.clusterTimeNs()));
+            queue.onCommandEnd();
+            changed.forEach(MarketStreams::onCommandEnd);
             changed.clear();
             findMarkets();
         });
@@ -156,6 +164,8 @@ public final class StreamPublisher implements ModelObserver
         catch (final RuntimeException ex)
         {
             LOGGER.error("event {} could not be published; all readers have to subscribe again", model.eventSeq(), ex);
+            accounts.clear();
+            queue.clear();
             outbox.clear();
             hub.loseAll();
         }
@@ -169,7 +179,22 @@ public final class StreamPublisher implements ModelObserver
             nextTickNs = nowNs + TICK_NS;
             guarded(this::onTick);
         }
+        guarded(() -> queue.drain(nowNs));
         outbox.send();
+    }
+
+    /** A silent stream would look like a quiet market, so present and later readers are disconnected. */
+    @Override
+    public void onStopped(final long nowNs)
+    {
+        if (!isStopped || nowNs - nextTickNs >= 0)
+        {
+            isStopped = true;
+            nextTickNs = nowNs + TICK_NS;
+            queue.clear();
+            outbox.send();
+            hub.loseAll();
+        }
     }
 
     private void onTick()

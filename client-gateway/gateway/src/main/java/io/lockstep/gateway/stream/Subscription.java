@@ -15,6 +15,9 @@ public final class Subscription
          */
         void onFrame(ByteBuf frame);
 
+        /** The bytes that it can take now without coming near its limit. Any thread may ask. */
+        long roomBytes();
+
         /** No more messages follow at once. */
         void onFramesEnd();
 

@@ -1,9 +1,10 @@
 package io.lockstep.gateway.stream;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Something that clients subscribe to, in one unit of time. There is one object for each, so the publisher sees without
@@ -13,7 +14,7 @@ public final class Topic
 {
     private final String name;
     private final TimeUnit timeUnit;
-    private final AtomicInteger readers = new AtomicInteger();
+    private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasNewReader = new AtomicBoolean();
 
     Topic(final String name, final TimeUnit timeUnit)
@@ -41,7 +42,7 @@ public final class Topic
     /** Whether anybody listens. */
     boolean isWanted()
     {
-        return readers.get() > 0;
+        return !subscriptions.isEmpty();
     }
 
     /** Whether somebody has come who does not know the present state; true once. */
@@ -55,14 +56,25 @@ public final class Topic
         return isNew;
     }
 
-    void join()
+    /** The bytes that its fastest reader can take now. */
+    long roomBytes()
     {
-        readers.incrementAndGet();
+        long most = 0;
+        for (final Subscription subscription : subscriptions)
+        {
+            most = Math.max(most, subscription.reader().roomBytes());
+        }
+        return most;
+    }
+
+    void join(final Subscription subscription)
+    {
+        subscriptions.add(subscription);
         hasNewReader.set(true);
     }
 
-    void leave()
+    void leave(final Subscription subscription)
     {
-        readers.decrementAndGet();
+        subscriptions.remove(subscription);
     }
 }

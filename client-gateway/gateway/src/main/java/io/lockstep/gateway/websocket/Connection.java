@@ -319,6 +319,12 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
     }
 
     @Override
+    public long roomBytes()
+    {
+        return context.channel().bytesBeforeUnwritable() - context.channel().config().getWriteBufferLowWaterMark();
+    }
+
+    @Override
     public void onFramesEnd()
     {
         context.flush();

@@ -19,6 +19,7 @@ import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -394,6 +395,30 @@ class ClusterAgentTest extends AgentFixture
             buffer, 0, StateHashReportEncoder.BLOCK_LENGTH, StateHashReportEncoder.SCHEMA_VERSION));
         assertEquals(-2, only().stateHash());
         assertEquals(640, only().logPosition());
+    }
+
+    @Test
+    void shouldAnswerNoReadAfterAnUnknownEvent()
+    {
+        final List<Long> stops = new ArrayList<>();
+        agent.observe(new ModelObserver()
+        {
+            @Override
+            public void onStopped(final long stoppedNs)
+            {
+                stops.add(stoppedNs);
+            }
+        });
+        ready();
+        agent.read(reader("waiting"));
+        script.fromTheFuture();
+        agent.doWork();
+        assertEquals(List.of("waiting timed out"), reads);
+        assertFalse(agent.read(reader("later")));
+        assertFalse(agent.isUpToDate());
+        assertTrue(agent.status().notReady().startsWith("the read model has stopped: event 5 is of schema 2, "));
+        assertEquals(4, agent.status().eventSeq());
+        assertEquals(1, stops.size());
     }
 
     @Test

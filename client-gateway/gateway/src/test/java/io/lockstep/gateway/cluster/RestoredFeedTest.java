@@ -3,6 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.gateway.model.HeapEstimate;
 import io.lockstep.gateway.model.ModelImage;
 import io.lockstep.gateway.model.ModelText;
 import io.lockstep.gateway.model.ModelWriter;
@@ -47,6 +48,7 @@ class RestoredFeedTest
     private final List<Long> beginnings = new ArrayList<>();
     private RandomExchange exchange = EXCHANGE;
     private boolean hasSnapshot;
+    private long maxHeapBytes = Long.MAX_VALUE;
     private long firstRecorded = 1;
     private long lastRecorded = EXCHANGE.eventCount();
 
@@ -113,7 +115,7 @@ class RestoredFeedTest
         final Path file = directory.resolve("model");
         final ModelFeed feed = new ModelFeed();
         final RestoredFeed events = new RestoredFeed(
-            feed, new ModelLoader(file, (minEventSeq, isStopped) -> snapshot(minEventSeq), maxEventsToRead),
+            feed, new ModelLoader(file, (minEventSeq, stop) -> snapshot(minEventSeq), maxEventsToRead, maxHeapBytes),
             new ModelSaver(file),
             (checkpoint, handler) ->
             {
@@ -168,6 +170,30 @@ class RestoredFeedTest
         assertEquals(List.of(snapshot(0).eventSeq(), 0L), beginnings);
         assertWhole(run(10));
         assertEquals(List.of(exchange.eventCount() - 1L), beginnings);
+    }
+
+    @Test
+    void shouldNotBuildASecondModelThatTheHeapCannotHold()
+    {
+        hasSnapshot = true;
+        maxHeapBytes = HeapEstimate.neededBytes(2 * snapshot(0).model().heapBytes()) - 1;
+        assertTrue(run(10).isHistoryMissing());
+        assertEquals(List.of(snapshot(0).eventSeq()), beginnings);
+    }
+
+    @Test
+    void shouldReadThePastFromAFileThatIsOlderThanTheSnapshot()
+    {
+        lastRecorded = exchange.eventCount() / 5;
+        while (!exchange.isLastOfCommand(lastRecorded))
+        {
+            lastRecorded--;
+        }
+        final long saved = run(10).eventSeq();
+        hasSnapshot = true;
+        lastRecorded = exchange.eventCount();
+        assertWhole(run(10));
+        assertEquals(List.of(snapshot(0).eventSeq(), saved - 1), beginnings);
     }
 
     @Test

@@ -66,6 +66,8 @@ public final class EventScript
     private final Map<Long, Long> quantities = new HashMap<>();
     private long eventSeq;
     private long timeMs = 1_700_000_000_000L;
+    private int indexInCommand;
+    private Long nextBuyerLeaves;
     private boolean isLast = true;
     private int market = BTC_USDT;
 
@@ -78,6 +80,13 @@ public final class EventScript
     public EventScript more()
     {
         isLast = false;
+        return this;
+    }
+
+    /** The next trade leaves its buyer with this quantity, as for an order by quote quantity. */
+    public EventScript buyerLeaves(final long quantity)
+    {
+        nextBuyerLeaves = quantity;
         return this;
     }
 
@@ -490,12 +499,14 @@ public final class EventScript
             .tradeId(ids[0]).price(price).quantity(quantity).quoteAmount(quote)
             .buyerOrderId(buyerOrderId).sellerOrderId(sellerOrderId)
             .buyerAccountId(buyer).sellerAccountId(seller).buyerAccountSeq(1).sellerAccountSeq(1)
-            .buyerLeavesQuantity(buyerLeaves).sellerLeavesQuantity(sellerLeaves)
+            .buyerLeavesQuantity(null == nextBuyerLeaves ? buyerLeaves : nextBuyerLeaves)
+            .sellerLeavesQuantity(sellerLeaves)
             .buyerCumQuantity(quantity).sellerCumQuantity(quantity)
             .buyerCumQuoteAmount(quote).sellerCumQuoteAmount(quote)
             .buyerFee(fee).sellerFee(fee).buyerRefund(0).baseAmount(base)
             .instrumentId(market).baseAssetId(BTC).quoteAssetId(USDT).takerSide(takerSide)
             .auction(isAuction ? Bool.TRUE : Bool.FALSE).reserved2(0);
+        nextBuyerLeaves = null;
         leg(event.buyerQuote(), buyer, USDT, 0, -quote);
         leg(event.buyerBase(), buyer, BTC, base - fee, 0);
         leg(event.sellerBase(), seller, BTC, 0, -base);
@@ -503,6 +514,13 @@ public final class EventScript
         leg(event.revenueBase(), 1, BTC, fee, 0);
         leg(event.revenueQuote(), 1, USDT, fee, 0);
         header(event.eventHeader());
+        return emit();
+    }
+
+    /** An event that changes nothing. */
+    public EventScript stateHash()
+    {
+        header(new StateHashTakenEncoder().wrapAndApplyHeader(buffer, OFFSET, header).stateHash(5).eventHeader());
         return emit();
     }
 
@@ -535,7 +553,8 @@ public final class EventScript
     private void header(final EventHeaderEncoder event)
     {
         event.eventSeq(++eventSeq).logPosition(eventSeq * 64).clusterTimeNs(timeMs++ * 1_000_000).leadershipTermId(0)
-            .indexInCommand(0).lastOfCommand((short)(isLast ? 1 : 0)).reserved1((short)0).reserved2(0);
+            .indexInCommand(indexInCommand).lastOfCommand((short)(isLast ? 1 : 0)).reserved1((short)0).reserved2(0);
+        indexInCommand = isLast ? 0 : indexInCommand + 1;
         isLast = true;
     }
 

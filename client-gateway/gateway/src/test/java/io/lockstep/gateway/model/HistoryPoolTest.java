@@ -33,6 +33,16 @@ class HistoryPoolTest
         assertEquals(1, history.highestDroppedId());
     }
 
+    @Test
+    void shouldEvictTheOldestEntryWhenAllHistoriesHaveOne()
+    {
+        final HistoryPool<AccountTrade> pool = new HistoryPool<>(2, 3);
+        for (int id = 1; id < 10; id++)
+        {
+            assertEquals(id > 3 ? trade(id - 3) : null, pool.add(new History<>(), trade(id)));
+        }
+    }
+
     /** Compared with a search through all histories, at every length up to both limits. */
     @Test
     void shouldTakeFromTheLongestHistoryWhenAllAreFull()

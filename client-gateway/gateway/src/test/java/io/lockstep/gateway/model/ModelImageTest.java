@@ -2,7 +2,6 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.InstrumentStatus;
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +18,11 @@ class ModelImageTest
     {
         assertEquals("AP".hashCode(), "B1".hashCode(), "names that a hash table would keep as they came");
         final ReadModel model = new ReadModel();
-        model.restore(instrument(1, "AP"), OrderState.NONE);
-        model.restore(instrument(2, "B1"), OrderState.NONE);
+        add(model, instrument(1, "AP"));
+        add(model, instrument(2, "B1"));
         final ReadModel other = new ReadModel();
-        other.restore(instrument(2, "B1"), OrderState.NONE);
-        other.restore(instrument(1, "AP"), OrderState.NONE);
+        add(other, instrument(2, "B1"));
+        add(other, instrument(1, "AP"));
         assertArrayEquals(bytes(model), bytes(other));
     }
 
@@ -31,12 +30,17 @@ class ModelImageTest
     void shouldWriteFeesInOneOrder()
     {
         final ReadModel model = new ReadModel();
-        model.changeFees(1, 32, 10, 20);
-        model.changeFees(2, 1, 30, 40);
+        model.state().changeFees(1, 32, 10, 20);
+        model.state().changeFees(2, 1, 30, 40);
         final ReadModel other = new ReadModel();
-        other.changeFees(2, 1, 30, 40);
-        other.changeFees(1, 32, 10, 20);
+        other.state().changeFees(2, 1, 30, 40);
+        other.state().changeFees(1, 32, 10, 20);
         assertArrayEquals(bytes(model), bytes(other));
+    }
+
+    private static void add(final ReadModel model, final Instrument instrument)
+    {
+        model.state().referenceData = model.referenceData().with(instrument);
     }
 
     private static Instrument instrument(final int instrumentId, final String symbol)
@@ -50,7 +54,7 @@ class ModelImageTest
     private static byte[] bytes(final ReadModel model)
     {
         final ModelImage image = ModelImage.empty();
-        model.image(image);
+        model.state().image(image);
         return Arrays.copyOf(image.array(), image.length());
     }
 }

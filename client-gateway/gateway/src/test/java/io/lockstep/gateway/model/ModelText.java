@@ -20,18 +20,18 @@ public final class ModelText
     {
         final Map<String, String> parts = new TreeMap<>();
         final ModelImage image = ModelImage.empty();
-        model.image(image);
+        model.state().image(image);
         parts.put("common", text(image));
-        for (final long accountId : model.accountIds())
+        for (final long accountId : accountIds(model))
         {
-            model.imageOfAccount(image, accountId);
+            model.state().imageOfAccount(image, accountId, true);
             parts.put("account " + accountId, text(image));
             parts.put("unfound orders " + accountId, unfound(model.account(accountId)));
         }
         for (final Instrument instrument : model.referenceData().instruments())
         {
             final int instrumentId = instrument.instrumentId();
-            model.imageOfBook(image, instrumentId);
+            model.state().imageOfBook(image, instrumentId);
             parts.put("book " + instrumentId, text(image));
             parts.put("levels " + instrumentId, levels(model.book(instrumentId)));
         }
@@ -45,7 +45,7 @@ public final class ModelText
         final ModelImage image = ModelImage.empty();
         ReferenceDataCodec.image(image, model.referenceData());
         parts.put("common", model.chainId() + " at " + model.eventSeq() + ' ' + text(image));
-        for (final long accountId : model.accountIds())
+        for (final long accountId : accountIds(model))
         {
             final AccountView account = model.account(accountId);
             final StringBuilder text = new StringBuilder().append(account.status()).append(account.balances())
@@ -62,6 +62,11 @@ public final class ModelText
         model.referenceData().instruments().forEach((instrument) ->
             parts.put("levels " + instrument.instrumentId(), levels(model.book(instrument.instrumentId()))));
         return parts;
+    }
+
+    static long[] accountIds(final ReadModel model)
+    {
+        return model.state().accounts.stream().mapToLong(AccountView::accountId).toArray();
     }
 
     /** Open orders that are not found by the client's id. */

@@ -1,5 +1,9 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.service.RandomExchange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,6 +34,8 @@ public class ModelWriterTest
     private static final int PART_LENGTH = 300;
     /** All instruments are there by then. A model without them has too few parts for events to come in between. */
     private static final int FIRST_EVENTS = 40;
+
+    private EventScript script;
 
     public static LongStream seeds()
     {
@@ -91,6 +98,49 @@ public class ModelWriterTest
         final ModelReader reader = new ModelReader();
         parts.forEach((part) -> reader.read(ModelImage.of(part)));
         return reader.model();
+    }
+
+    private ReadModel withOrdersOfOneAccount(final int count)
+    {
+        final ReadModel model = new ReadModel();
+        script = new EventScript(model::apply).reference().account(1001);
+        for (int i = 1; i <= count; i++)
+        {
+            script.limit(i, 1001, Side.SELL, TimeInForce.GTC, 5_000_000, 10, "order-" + i);
+        }
+        return model;
+    }
+
+    @Test
+    void shouldSplitALargeAccountIntoSmallParts()
+    {
+        final ReadModel model = withOrdersOfOneAccount(5_000);
+        final ModelWriter writer = new ModelWriter(model);
+        final List<byte[]> parts = new ArrayList<>();
+        for (boolean isMore = true; isMore;)
+        {
+            final ModelImage image = ModelImage.empty();
+            isMore = writer.write(image);
+            assertTrue(image.length() < 66 * 1024, image.length() + " bytes");
+            parts.add(Arrays.copyOf(image.array(), image.length()));
+        }
+        assertSame(model, read(parts));
+    }
+
+    @Test
+    void shouldGiveUpWhenTooManyUnwrittenOrdersChange()
+    {
+        final int count = 120_000;
+        final ModelWriter writer = new ModelWriter(withOrdersOfOneAccount(count));
+        writer.write(ModelImage.empty());
+        writer.write(ModelImage.empty());
+        assertFalse(writer.isOverrun());
+        for (int i = 1; i <= count; i++)
+        {
+            script.closed(i, 1001, Side.SELL, OrderStatus.CANCELED, CloseReason.USER_REQUEST, 0, 0, 1_000);
+        }
+        assertTrue(writer.isOverrun());
+        assertThrows(IllegalStateException.class, () -> writer.write(ModelImage.empty()));
     }
 
     /** It had no orders that follow the price. */

@@ -109,7 +109,7 @@ public final class RandomMarket
     /** Something that changes no order ends the command. */
     private void endCommand()
     {
-        script.fromTheFuture();
+        script.stateHash();
     }
 
     private void match(final Resting taker)

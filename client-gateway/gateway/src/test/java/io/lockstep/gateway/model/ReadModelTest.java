@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ReadModelTest
@@ -224,11 +226,12 @@ class ReadModelTest
     }
 
     @Test
-    void shouldPassOverEventsOfTheFuture()
+    void shouldStopAtAnUnknownEvent()
     {
-        script.fromTheFuture();
-        assertEquals(script.eventSeq(), model.eventSeq());
-        assertTrue(model.isAtCommandBoundary());
+        final long known = model.eventSeq();
+        assertThrows(UnknownEventException.class, script::fromTheFuture);
+        assertEquals(known, model.eventSeq());
+        assertFalse(model.isAtCommandBoundary());
     }
 
     private void assertBalance(final long accountId, final int assetId, final long available, final long held)

@@ -1,6 +1,5 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 
 /** Lets a model forget what a start from a snapshot does not bring: all that has ended. */
@@ -18,12 +17,17 @@ public final class RestartedModel
         final MissingHistory missing =
             new MissingHistory(lastOrderId, 0, model.clusterTimeNs(), model.eventSeq());
         final ReadModel restored = new ReadModel();
-        restored.restore(model.chainId(), REVENUE_ACCOUNT_ID, missing);
-        model.referenceData().assets().forEach(restored::restore);
-        model.referenceData().instruments().forEach((instrument) -> restored.restore(instrument, OrderState.NONE));
-        final AccountView account = restored.restore(accountId);
+        final ModelState state = restored.state();
+        state.chainId = model.chainId();
+        state.revenueAccountId = REVENUE_ACCOUNT_ID;
+        state.missing = missing;
+        state.eventSeq = missing.eventSeq();
+        state.clusterTimeNs = missing.timeNs();
+        state.referenceData = model.referenceData();
+        model.referenceData().instruments().forEach((instrument) -> state.bookOf(instrument.instrumentId()));
+        final AccountView account = state.accountOf(accountId);
         account.change(AccountStatus.ACTIVE, 0);
-        account.restore(missing);
+        account.money().miss(missing);
         restored.orderLists().miss(accountId, missing);
         model.take(restored);
     }

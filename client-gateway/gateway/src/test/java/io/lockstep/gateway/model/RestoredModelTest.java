@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderStatus;
@@ -147,7 +148,7 @@ class RestoredModelTest
         }
 
         final OrderListView last = list(3, ALICE, 1, 400);
-        final OrderView order = new OrderView(OrderTerms.NONE);
+        final OrderView order = OrderCodec.BLANK;
         last.add(order);
         read.restore(last);
         read.ended(order.orderId(), 400);
@@ -163,7 +164,7 @@ class RestoredModelTest
     {
         final OrderLists known = new OrderLists(0);
         final OrderListView list = list(1, ALICE, 1, 300);
-        final OrderView order = new OrderView(OrderTerms.NONE);
+        final OrderView order = OrderCodec.BLANK;
         list.add(order);
         known.restore(list);
         known.ended(order.orderId(), 400);

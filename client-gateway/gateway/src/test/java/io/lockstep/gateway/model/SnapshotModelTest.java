@@ -55,7 +55,7 @@ class SnapshotModelTest
         }
         assertSame(expected, model);
         final long nowNs = expected.clusterTimeNs();
-        for (final long accountId : expected.accountIds())
+        for (final long accountId : ModelText.accountIds(expected))
         {
             assertEquals(
                 expected.orderRates().inTenSeconds(accountId, nowNs),
@@ -75,7 +75,7 @@ class SnapshotModelTest
         final Map<String, String> actualParts = ModelText.present(actual);
         assertEquals(expectedParts.keySet(), actualParts.keySet(), where);
         expectedParts.forEach((name, part) -> assertEquals(part, actualParts.get(name), where + ' ' + name));
-        for (final long accountId : expected.accountIds())
+        for (final long accountId : ModelText.accountIds(expected))
         {
             expected.account(accountId).openOrders((order) -> true).forEach((order) ->
             {

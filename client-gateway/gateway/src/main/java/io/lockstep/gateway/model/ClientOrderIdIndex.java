@@ -1,0 +1,60 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.HashIndex;
+import io.lockstep.projection.OrderView;
+
+import java.security.SecureRandom;
+
+/** Finds an order by its account and client order id. An id names one order at a time. Not thread-safe. */
+final class ClientOrderIdIndex
+{
+    /** Clients choose the ids, so they must not be able to compute collisions. */
+    private static final long SEED = new SecureRandom().nextLong();
+
+    private final HashIndex<OrderView> orders =
+        new HashIndex<>((order) -> keyOf(order.accountId(), order.clientOrderId()));
+
+    private static long keyOf(final long accountId, final String clientOrderId)
+    {
+        long key = HashIndex.mix(SEED ^ accountId);
+        for (int i = 0; i < clientOrderId.length(); i++)
+        {
+            key = 7 == i % 8 ? HashIndex.mix(key) : Long.rotateLeft(key, Byte.SIZE);
+            key ^= clientOrderId.charAt(i);
+        }
+        return key;
+    }
+
+    OrderView find(final long accountId, final String clientOrderId)
+    {
+        return null == clientOrderId ? null : orders.find(
+            keyOf(accountId, clientOrderId),
+            (order) -> accountId == order.accountId() && clientOrderId.equals(order.clientOrderId()));
+    }
+
+    /** The order takes its id from any order that had it. */
+    void put(final OrderView order)
+    {
+        final OrderView other = find(order.accountId(), order.clientOrderId());
+        if (null != other)
+        {
+            orders.remove(other);
+        }
+        orders.add(order);
+    }
+
+    /** Takes a saved order. An id belongs to the open order, else to the one that closed last. */
+    void restore(final OrderView order)
+    {
+        final OrderView other = order.isOpen() ? null : find(order.accountId(), order.clientOrderId());
+        if (null == other || (!other.isOpen() && other.updateEventSeq() < order.updateEventSeq()))
+        {
+            put(order);
+        }
+    }
+
+    void remove(final OrderView order)
+    {
+        orders.remove(order);
+    }
+}

@@ -1,0 +1,358 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.EventDispatcher;
+import io.lockstep.projection.EventListener;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.BalanceLegDecoder;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
+import io.lockstep.sbe.event.EventHeaderDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.GenesisRecordedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
+import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
+import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.StateHashTakenDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+import org.agrona.DirectBuffer;
+
+/**
+ * Applies events to a {@link ModelState}. After a start from a file, an account skips the events that it had when it
+ * was saved. Not thread-safe.
+ */
+final class EventApplier implements EventListener
+{
+    private final EventDispatcher dispatcher = new EventDispatcher();
+    private final ModelState state;
+    private final OrderStore orders;
+
+    EventApplier(final ModelState state)
+    {
+        this.state = state;
+        this.orders = state.orders;
+    }
+
+    void apply(final DirectBuffer buffer, final int offset)
+    {
+        // An exception leaves the model unreadable.
+        state.isAtCommandBoundary = false;
+        final EventHeaderDecoder header = dispatcher.wrap(buffer, offset);
+        state.eventSeq = header.eventSeq();
+        state.clusterTimeNs = header.clusterTimeNs();
+        dispatcher.dispatch(this);
+        if (0 != header.lastOfCommand())
+        {
+            state.isAtCommandBoundary = true;
+            state.listener.onCommandEnd();
+        }
+    }
+
+    /** Whether the account lacks the present event. */
+    private boolean isNewTo(final long accountId)
+    {
+        return state.eventSeq > state.restoredEventSeq ||
+            state.eventSeq > state.accountOf(accountId).restoredEventSeq();
+    }
+
+    /** Announces a change of an order. Returns whether its account lacks the event. */
+    private boolean beginChange(final long accountId, final long orderId)
+    {
+        if (null != state.cursor)
+        {
+            state.cursor.beforeChange(accountId, orderId);
+        }
+        return isNewTo(accountId);
+    }
+
+    private void leg(final long accountId, final int assetId, final BalanceLegDecoder balance)
+    {
+        if (isNewTo(accountId))
+        {
+            final AccountView account = state.accountOf(accountId);
+            account.money().beforeChange(state.moneyPools, account, state.clusterTimeNs);
+            state.balanceCount -= account.balanceCount();
+            state.versionGapCount += account.leg(
+                assetId, balance.available(), balance.held(), balance.version(), state.clusterTimeNs);
+            state.balanceCount += account.balanceCount();
+            state.listener.onBalance(accountId, assetId);
+        }
+    }
+
+    @Override
+    public void onGenesisRecorded(final GenesisRecordedDecoder event)
+    {
+        state.chainId = event.chainId();
+        state.revenueAccountId = event.revenueAccountId();
+        state.accountOf(state.revenueAccountId);
+    }
+
+    @Override
+    public void onAssetCreated(final AssetCreatedDecoder event)
+    {
+        state.referenceData = state.referenceData.with(event);
+    }
+
+    @Override
+    public void onInstrumentCreated(final InstrumentCreatedDecoder event)
+    {
+        state.referenceData = state.referenceData.with(event);
+        state.bookOf(event.instrumentId());
+    }
+
+    @Override
+    public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder event)
+    {
+        state.referenceData = state.referenceData.with(event);
+    }
+
+    @Override
+    public void onFeesChanged(final FeesChangedDecoder event)
+    {
+        state.referenceData = state.referenceData.with(event);
+        if (ReadModel.INSTRUMENTS_OWN_GROUP != event.feeGroupId())
+        {
+            final boolean isEverywhere = FeesChangedDecoder.instrumentIdNullValue() == event.instrumentId();
+            state.changeFees(
+                event.feeGroupId(), isEverywhere ? ModelState.EVERYWHERE : event.instrumentId(), event.makerFeePpm(),
+                event.takerFeePpm());
+        }
+    }
+
+    @Override
+    public void onOrderRatesChanged(final OrderRatesChangedDecoder event)
+    {
+        final OrderRates.Limits limits = new OrderRates.Limits(event.ordersPer10Seconds(), event.ordersPerDay());
+        if (OrderRatesChangedDecoder.accountIdNullValue() == event.accountId())
+        {
+            state.orderRates.set(limits);
+        }
+        else if (isNewTo(event.accountId()))
+        {
+            state.orderRates.set(event.accountId(), limits);
+        }
+        else
+        {
+            state.orderRates.count();
+        }
+    }
+
+    @Override
+    public void onAccountCreated(final AccountCreatedDecoder event)
+    {
+        if (isNewTo(event.accountId()))
+        {
+            state.accountOf(event.accountId()).change(event.accountStatus(), event.feeGroupId());
+        }
+    }
+
+    @Override
+    public void onAccountChanged(final AccountChangedDecoder event)
+    {
+        if (isNewTo(event.accountId()))
+        {
+            state.accountOf(event.accountId()).change(event.accountStatus(), event.feeGroupId());
+        }
+    }
+
+    @Override
+    public void onBalanceChanged(final BalanceChangedDecoder event)
+    {
+        if (isNewTo(event.accountId()))
+        {
+            leg(event.accountId(), event.assetId(), event.balance());
+            state.accountOf(event.accountId()).money()
+                .changed(state.moneyPools, event, state.eventSeq, state.clusterTimeNs);
+            if (0 != event.availableDelta())
+            {
+                state.listener.onMoney(event.accountId(), event.assetId(), event.availableDelta());
+            }
+        }
+    }
+
+    @Override
+    public void onOrderListCreated(final OrderListCreatedDecoder event)
+    {
+        if (isNewTo(event.accountId()))
+        {
+            orders.lists.created(event, state.clusterTimeNs);
+            orders.projection.onOrderListCreated(event);
+        }
+    }
+
+    @Override
+    public void onOrderPending(final OrderPendingDecoder event)
+    {
+        if (isNewTo(event.accountId()))
+        {
+            state.orderRates.placed(event.accountId(), state.clusterTimeNs);
+            orders.projection.onOrderPending(event);
+        }
+    }
+
+    @Override
+    public void onOrderAccepted(final OrderAcceptedDecoder event)
+    {
+        if (beginChange(event.accountId(), event.orderId()))
+        {
+            // An order that was pending has been counted.
+            if (null == orders.projection.order(event.orderId()))
+            {
+                state.orderRates.placed(event.accountId(), state.clusterTimeNs);
+            }
+            leg(event.accountId(), event.holdAssetId(), event.balance());
+            orders.projection.onOrderAccepted(event);
+        }
+    }
+
+    @Override
+    public void onOrderFollowing(final OrderFollowingDecoder event)
+    {
+        if (beginChange(event.accountId(), event.orderId()))
+        {
+            orders.projection.onOrderFollowing(event);
+        }
+    }
+
+    @Override
+    public void onOrderTriggered(final OrderTriggeredDecoder event)
+    {
+        if (beginChange(event.accountId(), event.orderId()))
+        {
+            orders.projection.onOrderTriggered(event);
+        }
+    }
+
+    @Override
+    public void onOrderHoldRaised(final OrderHoldRaisedDecoder event)
+    {
+        leg(event.accountId(), event.holdAssetId(), event.balance());
+    }
+
+    @Override
+    public void onOrderMoved(final OrderMovedDecoder event)
+    {
+        if (beginChange(event.accountId(), event.orderId()))
+        {
+            if (0 != event.addedAmount())
+            {
+                leg(event.accountId(), event.holdAssetId(), event.balance());
+            }
+            orders.projection.onOrderMoved(event);
+        }
+    }
+
+    @Override
+    public void onOrderRenamed(final OrderRenamedDecoder event)
+    {
+        final OrderView order = orders.projection.order(event.orderId());
+        if (beginChange(event.accountId(), event.orderId()) && null != order)
+        {
+            orders.rename(order, event);
+        }
+    }
+
+    @Override
+    public void onOrderReduced(final OrderReducedDecoder event)
+    {
+        leg(event.accountId(), event.holdAssetId(), event.balance());
+        final OrderView order = orders.projection.order(event.orderId());
+        if (beginChange(event.accountId(), event.orderId()) && null != order)
+        {
+            orders.reduce(order, event);
+        }
+    }
+
+    @Override
+    public void onOrderReplaced(final OrderReplacedDecoder event)
+    {
+        if (beginChange(event.accountId(), event.replacedOrderId()))
+        {
+            state.orderRates.placed(event.accountId(), state.clusterTimeNs);
+            leg(event.accountId(), event.holdAssetId(), event.balance());
+            orders.projection.onOrderReplaced(event);
+        }
+    }
+
+    @Override
+    public void onOrderClosed(final OrderClosedDecoder event)
+    {
+        if (beginChange(event.accountId(), event.orderId()))
+        {
+            leg(event.accountId(), event.holdAssetId(), event.balance());
+            orders.projection.onOrderClosed(event);
+        }
+    }
+
+    @Override
+    public void onTrade(final TradeDecoder event)
+    {
+        final int base = event.baseAssetId();
+        final int quote = event.quoteAssetId();
+        leg(event.buyerAccountId(), quote, event.buyerQuote());
+        leg(event.buyerAccountId(), base, event.buyerBase());
+        leg(event.sellerAccountId(), base, event.sellerBase());
+        leg(event.sellerAccountId(), quote, event.sellerQuote());
+        if (0 != event.buyerFee())
+        {
+            leg(state.revenueAccountId, base, event.revenueBase());
+        }
+        if (0 != event.sellerFee())
+        {
+            leg(state.revenueAccountId, quote, event.revenueQuote());
+        }
+
+        final boolean buyerIsMaker = Side.SELL == event.takerSide();
+        final TradeView trade = new TradeView(
+            event.tradeId(), event.price(), event.quantity(), event.quoteAmount(), state.clusterTimeNs, buyerIsMaker);
+        final BookView book = state.bookOf(event.instrumentId());
+        if (state.eventSeq > state.restoredEventSeq || state.eventSeq > book.restoredEventSeq())
+        {
+            book.add(trade);
+            book.aggregateTrades().add(trade, Bool.TRUE == event.auction() ? AggregateTrades.NO_TAKER :
+                buyerIsMaker ? event.sellerOrderId() : event.buyerOrderId());
+            state.listener.onTrade(event.instrumentId(), trade);
+        }
+        if (beginChange(event.buyerAccountId(), event.buyerOrderId()))
+        {
+            orders.fill(event, Side.BUY, trade);
+        }
+        if (beginChange(event.sellerAccountId(), event.sellerOrderId()))
+        {
+            orders.fill(event, Side.SELL, trade);
+        }
+    }
+
+    // The other events change nothing that the gateway reads.
+
+    @Override
+    public void onCommandRejected(final CommandRejectedDecoder event)
+    {
+    }
+
+    @Override
+    public void onStateHashTaken(final StateHashTakenDecoder event)
+    {
+    }
+
+    @Override
+    public void onCommandAttributed(final CommandAttributedDecoder event)
+    {
+    }
+}

@@ -1,0 +1,38 @@
+package io.lockstep.gateway.model;
+
+/**
+ * The heap that a read model needs, computed from its counts. Used heap says little between full collections, and the
+ * first full collection of a heap that is too small comes too late for an alert. The sizes assume compressed
+ * references, and client order ids of 36 characters.
+ */
+public final class HeapEstimate
+{
+    static final long OPEN_ORDER_BYTES = 210;
+    static final long CLOSED_ORDER_BYTES = 240;
+    static final long ORDER_LIST_BYTES = 500;
+    static final long ACCOUNT_BYTES = 200;
+    static final long BALANCE_BYTES = 32;
+    /** With both of its histories. */
+    static final long ACCOUNT_MARKET_BYTES = 190;
+    static final long ACCOUNT_TRADE_BYTES = 90;
+    /** A deposit, a withdrawal, an amendment, a day's balances, or the order counts of an account. */
+    static final long HISTORY_ENTRY_BYTES = 150;
+    static final long MARKET_BYTES = 4_000;
+    static final long LEVEL_BYTES = 120;
+    static final long MARKET_TRADE_BYTES = 60;
+    static final long WINDOW_SLICE_BYTES = 160;
+    static final long CANDLE_BYTES = 220;
+
+    /** The young generation, and everything but the model. */
+    private static final long FIXED_BYTES = 160L << 20;
+
+    private HeapEstimate()
+    {
+    }
+
+    /** The smallest heap that runs a gateway whose model has this size. A quarter is added for the collector. */
+    public static long neededBytes(final long modelBytes)
+    {
+        return FIXED_BYTES + modelBytes + modelBytes / 4;
+    }
+}

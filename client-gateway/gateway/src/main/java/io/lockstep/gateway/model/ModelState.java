@@ -1,0 +1,150 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.HashIndex;
+import io.lockstep.projection.ReferenceData;
+import org.agrona.collections.Int2ObjectHashMap;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The data of a {@link ReadModel}, which can swap it as a whole. {@link EventApplier} changes it. Not thread-safe. */
+final class ModelState
+{
+    /** In place of an instrument: wherever a fee group has no rates of its own. */
+    static final int EVERYWHERE = 0;
+
+    final OrderStore orders;
+    final OrderRates orderRates = new OrderRates();
+    final AccountMoney.Pools moneyPools = new AccountMoney.Pools();
+    /** In the order of creation. Accounts are never removed. */
+    final List<AccountView> accounts = new ArrayList<>();
+    ModelListener listener = ModelListener.NONE;
+    ReferenceData referenceData = ReferenceData.EMPTY;
+    /** The open orders that a {@link ModelWriter} has yet to write; null while there are none. */
+    OpenOrderCursor cursor;
+    MissingHistory missing;
+    long revenueAccountId;
+    long chainId;
+    long eventSeq;
+    long clusterTimeNs;
+    long versionGapCount;
+    long balanceCount;
+    /** Accounts and books were saved one after the other, so up to this event some have more events than others. */
+    long restoredEventSeq;
+    boolean isAtCommandBoundary = true;
+
+    private final HashIndex<AccountView> accountsById = new HashIndex<>(AccountView::accountId);
+    private final Int2ObjectHashMap<BookView> books = new Int2ObjectHashMap<>();
+    private final CandlePool candles = new CandlePool(Candles.MAX_CANDLES);
+    /** Sorted, since equal models must write the same bytes. */
+    private final Map<FeeKey, FeeRates> fees =
+        new TreeMap<>(Comparator.comparingInt(FeeKey::feeGroupId).thenComparingInt(FeeKey::instrumentId));
+    private final int maxTrades;
+
+    private record FeeKey(int feeGroupId, int instrumentId)
+    {
+    }
+
+    ModelState(final int maxClosedOrders, final int maxTrades)
+    {
+        this.maxTrades = maxTrades;
+        this.orders = new OrderStore(this, maxClosedOrders, maxTrades);
+    }
+
+    AccountView account(final long accountId)
+    {
+        return accountsById.get(accountId);
+    }
+
+    /** Creates the account at its first use. */
+    AccountView accountOf(final long accountId)
+    {
+        AccountView account = accountsById.get(accountId);
+        if (null == account)
+        {
+            account = new AccountView(accountId, orders);
+            accountsById.add(account);
+            accounts.add(account);
+        }
+        return account;
+    }
+
+    BookView book(final int instrumentId)
+    {
+        return books.get(instrumentId);
+    }
+
+    /** Creates the book at its first use. */
+    BookView bookOf(final int instrumentId)
+    {
+        return books.computeIfAbsent(instrumentId, (id) -> new BookView(maxTrades, candles));
+    }
+
+    /** Takes over the book objects of another state, each with the content of the book here. */
+    void keepBooks(final ModelState other)
+    {
+        other.books.forEach((instrumentId, book) ->
+        {
+            book.take(bookOf(instrumentId));
+            books.put(instrumentId, book);
+        });
+    }
+
+    FeeRates fees(final int feeGroupId, final int instrumentId)
+    {
+        return fees.get(new FeeKey(feeGroupId, instrumentId));
+    }
+
+    void changeFees(final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
+    {
+        fees.put(new FeeKey(feeGroupId, instrumentId), new FeeRates(makerFeePpm, takerFeePpm));
+    }
+
+    long heapBytes()
+    {
+        long bytes = orders.heapBytes() + accounts.size() * HeapEstimate.ACCOUNT_BYTES +
+            balanceCount * HeapEstimate.BALANCE_BYTES + candles.count() * HeapEstimate.CANDLE_BYTES +
+            (moneyPools.entryCount() + orderRates.entryCount()) * HeapEstimate.HISTORY_ENTRY_BYTES;
+        for (final BookView book : books.values())
+        {
+            bytes += book.heapBytes();
+        }
+        return bytes;
+    }
+
+    /** Everything that belongs to no account and no book. */
+    void image(final ModelImage image)
+    {
+        eventSeq = image.value(eventSeq);
+        clusterTimeNs = image.value(clusterTimeNs);
+        versionGapCount = image.value(versionGapCount);
+        chainId = image.value(chainId);
+        revenueAccountId = image.value(revenueAccountId);
+        missing = MissingHistory.image(image, missing);
+        referenceData = ReferenceDataCodec.image(image, referenceData);
+        orderRates.image(image);
+        final List<Map.Entry<FeeKey, FeeRates>> known = new ArrayList<>(fees.entrySet());
+        image.each(known, Map.entry(new FeeKey(0, 0), new FeeRates(0, 0)), (fee) -> Map.entry(
+            new FeeKey(image.value(fee.getKey().feeGroupId()), image.value(fee.getKey().instrumentId())),
+            new FeeRates(image.value(fee.getValue().makerPpm()), image.value(fee.getValue().takerPpm()))));
+        known.forEach((fee) -> fees.put(fee.getKey(), fee.getValue()));
+        orders.amendments.image(image);
+    }
+
+    void imageOfAccount(final ModelImage image, final long accountId, final boolean hasOpenOrders)
+    {
+        final AccountView account = accountOf(image.value(accountId));
+        account.image(image, moneyPools, eventSeq);
+        balanceCount += image.isReading() ? account.balanceCount() : 0;
+        orderRates.image(image, account.accountId());
+        orders.image(image, account, hasOpenOrders);
+    }
+
+    void imageOfBook(final ModelImage image, final int instrumentId)
+    {
+        bookOf(image.value(instrumentId)).image(image, eventSeq);
+    }
+}

@@ -1,0 +1,86 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.LinkedOrders;
+import io.lockstep.projection.OrderView;
+
+import java.util.Iterator;
+
+/**
+ * Writes the open orders of one large account over many parts, all as they were at one event. An order that is about to
+ * change is copied first (copy-on-write). Not thread-safe.
+ */
+final class OpenOrderCursor
+{
+    private static final int MAX_COPIED_BYTES = 16 << 20;
+
+    private final OrderStore orders;
+    private final long accountId;
+    private final long eventSeq;
+    private final Iterator<AccountMarket> markets;
+    private final ModelImage copies = ModelImage.empty();
+    private OrderView next;
+    /** Bounds the walk through a market whose list keeps growing. */
+    private int stepsLeft;
+
+    OpenOrderCursor(final OrderStore orders, final AccountView account, final long eventSeq)
+    {
+        this.orders = orders;
+        this.accountId = account.accountId();
+        this.eventSeq = eventSeq;
+        this.markets = account.markets().iterator();
+    }
+
+    /** More orders changed between two parts than a bounded buffer holds, so some are lost to the image. */
+    boolean isOverrun()
+    {
+        return copies.length() > MAX_COPIED_BYTES;
+    }
+
+    void beforeChange(final long ownerId, final long orderId)
+    {
+        final OrderView order = ownerId == accountId && !isOverrun() ? orders.projection.order(orderId) : null;
+        if (null != order)
+        {
+            if (order == next)
+            {
+                next = LinkedOrders.next(order);
+            }
+            writeUnchanged(copies, order);
+        }
+    }
+
+    /** Writes the copies, and about so many bytes more. Returns whether orders remain. */
+    boolean write(final ModelImage image, final int length)
+    {
+        image.append(copies);
+        copies.clear();
+        final int end = image.length() + length;
+        while (image.length() < end)
+        {
+            if (null != next && stepsLeft-- > 0)
+            {
+                writeUnchanged(image, next);
+                next = LinkedOrders.next(next);
+            }
+            else if (markets.hasNext())
+            {
+                final LinkedOrders open = markets.next().openOrders;
+                next = open.first();
+                stepsLeft = open.size();
+            }
+            else
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void writeUnchanged(final ModelImage image, final OrderView order)
+    {
+        if (order.updateEventSeq() <= eventSeq)
+        {
+            orders.imageOfOpenOrder(image, order);
+        }
+    }
+}

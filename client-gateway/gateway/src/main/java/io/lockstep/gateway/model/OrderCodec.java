@@ -1,0 +1,59 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.OrderProgress;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderTerms;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+
+/** Writes an order to a {@link ModelImage}, or reads one. */
+final class OrderCodec
+{
+    /** Stands in for the order while an image is read. */
+    static final OrderView BLANK = new OrderView(
+        new OrderTerms(
+            0, 0, 0, "", 0, 0, 0, 0, 0, 0, Side.NULL_VAL, OrderType.NULL_VAL, TimeInForce.NULL_VAL,
+            SelfTradePrevention.NULL_VAL, 0, 0),
+        new OrderProgress(0, 0, 0, 0, 0, 0, 0, OrderStatus.NEW, CloseReason.NONE, true, 0, 0, 0));
+
+    private OrderCodec()
+    {
+    }
+
+    static OrderView image(final ModelImage image, final OrderView known)
+    {
+        final OrderTerms terms = image(image, known.terms());
+        final OrderProgress progress = image(image, known.progress());
+        return image.isReading() ? new OrderView(terms, progress) : known;
+    }
+
+    private static OrderTerms image(final ModelImage image, final OrderTerms known)
+    {
+        return new OrderTerms(
+            image.value(known.orderId()), image.value(known.accountId()), image.value(known.instrumentId()),
+            image.text(known.clientOrderId()), image.value(known.price()), image.value(known.quantity()),
+            image.value(known.quoteQuantity()), image.value(known.stopPrice()), image.value(known.displayQuantity()),
+            image.value(known.expireTimeNs()), Side.get(image.code(known.side().value())),
+            OrderType.get(image.code(known.orderType().value())),
+            TimeInForce.get(image.code(known.timeInForce().value())),
+            SelfTradePrevention.get(image.code(known.selfTradePrevention().value())),
+            image.value(known.createTimeNs()), image.value(known.replacedOrderId()));
+    }
+
+    private static OrderProgress image(final ModelImage image, final OrderProgress known)
+    {
+        return new OrderProgress(
+            image.value(known.leavesQuantity()), image.value(known.displayedQuantity()),
+            image.value(known.cumQuantity()), image.value(known.cumQuoteAmount()), image.value(known.workingTimeNs()),
+            image.value(known.updateTimeNs()), image.value(known.updateEventSeq()),
+            OrderStatus.get(image.code(known.status().value())),
+            CloseReason.get(image.code(known.closeReason().value())), image.value(known.isOpen()),
+            image.value(known.orderListId()), image.isSince(2) ? image.value(known.trailingDelta()) : 0,
+            image.isSince(5) ? image.value(known.trailingTimeNs()) : OrderState.NONE);
+    }
+}

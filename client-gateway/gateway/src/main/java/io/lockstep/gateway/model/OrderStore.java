@@ -1,0 +1,250 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.HashIndex;
+import io.lockstep.projection.OrderChange;
+import io.lockstep.projection.OrderListener;
+import io.lockstep.projection.OrderProjection;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The gateway's additions to the {@link OrderProjection}: orders by account and by client order id, price levels, and a
+ * bounded history. The {@link ModelListener} gets every order from the projection, never from the history. Not
+ * thread-safe.
+ */
+final class OrderStore implements OrderListener
+{
+    /** Closed orders that are kept of all accounts together. */
+    static final int MAX_CLOSED_ORDERS = 250_000;
+    /** Trades that are kept of all accounts together; one between two accounts counts for both. */
+    static final int MAX_ACCOUNT_TRADES = 1_000_000;
+
+    final OrderProjection projection = new OrderProjection(this);
+    final OrderAmendments amendments = new OrderAmendments();
+    final OrderLists lists = new OrderLists(OrderLists.MAX_ENDED_LISTS);
+    private final ModelState state;
+    private final HashIndex<OrderView> closedById = new HashIndex<>(OrderView::orderId);
+    private final ClientOrderIdIndex byClientOrderId = new ClientOrderIdIndex();
+    private final HistoryPool<OrderEntry> closedOrders;
+    private final HistoryPool<AccountTrade> accountTrades;
+    private long accountMarketCount;
+    /** The side of a trade that is being applied. */
+    private AccountTrade fill;
+
+    OrderStore(final ModelState state, final int maxClosedOrders, final int maxTrades)
+    {
+        this.state = state;
+        this.closedOrders = new HistoryPool<>(maxClosedOrders, MAX_CLOSED_ORDERS);
+        this.accountTrades = new HistoryPool<>(maxTrades, MAX_ACCOUNT_TRADES);
+    }
+
+    /** An open order, a closed one that is still kept, or null. */
+    OrderView order(final long orderId)
+    {
+        final OrderView open = projection.order(orderId);
+        return null != open ? open : closedById.get(orderId);
+    }
+
+    OrderView order(final long accountId, final String clientOrderId)
+    {
+        return byClientOrderId.find(accountId, clientOrderId);
+    }
+
+    void onAccountMarketCreated()
+    {
+        accountMarketCount++;
+    }
+
+    long heapBytes()
+    {
+        return projection.size() * HeapEstimate.OPEN_ORDER_BYTES +
+            closedOrders.entryCount() * HeapEstimate.CLOSED_ORDER_BYTES +
+            accountTrades.entryCount() * HeapEstimate.ACCOUNT_TRADE_BYTES +
+            accountMarketCount * HeapEstimate.ACCOUNT_MARKET_BYTES +
+            amendments.count() * HeapEstimate.HISTORY_ENTRY_BYTES + lists.count() * HeapEstimate.ORDER_LIST_BYTES;
+    }
+
+    void rename(final OrderView order, final OrderRenamedDecoder event)
+    {
+        byClientOrderId.remove(order);
+        projection.onOrderRenamed(event);
+        byClientOrderId.put(order);
+    }
+
+    void reduce(final OrderView order, final OrderReducedDecoder event)
+    {
+        if (CloseReason.SELF_TRADE != event.closeReason())
+        {
+            final String id = order.clientOrderId();
+            final String oldId = order.oldClientOrderId().isEmpty() ? id : order.oldClientOrderId();
+            amendments.add(order.orderId(), new OrderAmendment(
+                state.eventSeq, oldId, id, order.quantity(), event.quantity(), state.clusterTimeNs));
+        }
+        projection.onOrderReduced(event);
+    }
+
+    /** Applies one account's side of a trade. */
+    void fill(final TradeDecoder event, final Side side, final TradeView view)
+    {
+        final boolean isBuyer = Side.BUY == side;
+        final long orderId = isBuyer ? event.buyerOrderId() : event.sellerOrderId();
+        final OrderView order = projection.order(orderId);
+        fill = new AccountTrade(
+            view, event.instrumentId(), orderId, null == order ? OrderState.NO_LIST : order.orderListId(),
+            isBuyer ? event.buyerFee() : event.sellerFee(), isBuyer ? event.baseAssetId() : event.quoteAssetId(),
+            isBuyer, side != event.takerSide(), state.eventSeq);
+        state.accountOf(isBuyer ? event.buyerAccountId() : event.sellerAccountId()).market(event.instrumentId())
+            .add(accountTrades, fill);
+        projection.onTrade(event, side);
+    }
+
+    private AccountMarket marketOf(final OrderView order)
+    {
+        return state.accountOf(order.accountId()).market(order.instrumentId());
+    }
+
+    @Override
+    public void onOpened(final OrderView order)
+    {
+        marketOf(order).openOrders.add(order);
+        byClientOrderId.put(order);
+        final OrderListView list = lists.accepted(order);
+        if (null != list && list.isComplete())
+        {
+            state.listener.onOrderList(list);
+        }
+    }
+
+    @Override
+    public void onDisplayed(final OrderView order, final long quantityBefore, final long quantityAfter)
+    {
+        final long quantityDelta = quantityAfter - quantityBefore;
+        final int orderDelta = 0 == quantityBefore ? 1 : 0 == quantityAfter ? -1 : 0;
+        state.bookOf(order.instrumentId())
+            .change(order.side(), order.price(), quantityDelta, orderDelta, state.eventSeq);
+        state.listener.onLevel(order.instrumentId(), order.side(), order.price(), quantityDelta);
+    }
+
+    @Override
+    public void onChanged(final OrderView order, final OrderChange change)
+    {
+        state.listener.onOrder(order, change);
+    }
+
+    @Override
+    public void onFill(final OrderView order, final TradeDecoder trade)
+    {
+        state.listener.onFill(order, fill);
+    }
+
+    @Override
+    public void onClosed(final OrderView order)
+    {
+        final AccountMarket market = marketOf(order);
+        market.openOrders.remove(order);
+        closedById.add(order);
+        final OrderEntry evicted = market.add(closedOrders, order);
+        if (null != evicted)
+        {
+            closedById.remove(evicted.order());
+            byClientOrderId.remove(evicted.order());
+            amendments.forget(evicted.orderId());
+        }
+        final OrderListView done = lists.ended(order.orderId(), state.clusterTimeNs);
+        if (null != done)
+        {
+            state.listener.onOrderList(done);
+        }
+    }
+
+    /** Orders, trades and lists of an account. Its open orders may be left to {@link #imageOfOpenOrder}. */
+    void image(final ModelImage image, final AccountView account, final boolean hasOpenOrders)
+    {
+        image.each(new ArrayList<>(account.markets()), null, (known) ->
+        {
+            final AccountMarket market = account.market(image.value(null == known ? 0 : known.instrumentId));
+            final List<OrderView> open = new ArrayList<>();
+            if (hasOpenOrders)
+            {
+                market.openOrders.forEach(open::add);
+                open.sort(Comparator.comparingLong(OrderView::orderId));
+            }
+            image.each(open, OrderCodec.BLANK, (order) -> image(image, order));
+            market.image(image, closedOrders, accountTrades, (order) -> image(image, order));
+            return market;
+        });
+        // There are no more orders than events, so no order has a higher id than the last event.
+        final long lastSeq = account.restoredEventSeq();
+        lists.image(
+            image, account.accountId(), new MissingHistory(lastSeq, 0, state.clusterTimeNs, lastSeq), this::order);
+    }
+
+    private OrderView image(final ModelImage image, final OrderView known)
+    {
+        final OrderView order = OrderCodec.image(image, known);
+        amendments.image(image, order);
+        if (image.isReading())
+        {
+            restore(order);
+        }
+        return order;
+    }
+
+    /** An open order of an account that was written before. Of several copies the first counts. */
+    void imageOfOpenOrder(final ModelImage image, final OrderView known)
+    {
+        final OrderView order = OrderCodec.image(image, known);
+        final boolean isCopy = image.isReading() && null != projection.order(order.orderId());
+        (isCopy ? new OrderAmendments() : amendments).image(image, order);
+        if (image.isReading() && !isCopy)
+        {
+            // The account's lists came with orders of their own, which must become the model's.
+            final OrderView listed = lists.openOrder(order.orderId());
+            restore(null == listed ? order : listed);
+        }
+    }
+
+    void restore(final OrderView order)
+    {
+        byClientOrderId.restore(order);
+        if (!order.isOpen())
+        {
+            closedById.add(order);
+            return;
+        }
+        projection.restore(order);
+        marketOf(order).openOrders.add(order);
+        if (0 != order.displayedQuantity())
+        {
+            onDisplayed(order, 0, order.displayedQuantity());
+        }
+    }
+
+    /** Takes a list of a snapshot, which has only its open orders. */
+    void restore(final OrderListView list)
+    {
+        for (int i = 0; i < list.orderCount(); i++)
+        {
+            final OrderView order = projection.order(list.orderListId() + i);
+            if (null == order)
+            {
+                list.onEnded(list.updateTimeNs());
+            }
+            else
+            {
+                list.add(order);
+                projection.restoreListId(order, list.orderListId());
+            }
+        }
+        lists.restore(list);
+    }
+}

@@ -1,0 +1,90 @@
+package io.lockstep.projection;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
+import io.lockstep.sbe.event.EventHeaderDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.GenesisRecordedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
+import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
+import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.StateHashTakenDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+import org.agrona.DirectBuffer;
+
+/** Decodes an event and calls the {@link EventListener} method for its template. Not thread-safe. */
+public final class EventDispatcher
+{
+    private final EventView view = new EventView();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final StateHashTakenDecoder stateHash = new StateHashTakenDecoder();
+    private DirectBuffer buffer;
+    private int offset;
+
+    /**
+     * Selects the event for {@link #dispatch}.
+     *
+     * @param eventOffset of its SBE message header.
+     * @return its header.
+     * @throws UnknownEventException for an event that this version does not know. It may move money, so the consumer
+     *                               must stop.
+     */
+    public EventHeaderDecoder wrap(final DirectBuffer eventBuffer, final int eventOffset)
+    {
+        buffer = eventBuffer;
+        offset = eventOffset;
+        return view.wrap(eventBuffer, eventOffset).requireKnown().header();
+    }
+
+    /** Passes the wrapped event to a listener. */
+    public void dispatch(final EventListener listener)
+    {
+        switch (view.templateId())
+        {
+            case GenesisRecordedDecoder.TEMPLATE_ID -> listener.onGenesisRecorded(view.genesis());
+            case AssetCreatedDecoder.TEMPLATE_ID -> listener.onAssetCreated(view.asset());
+            case InstrumentCreatedDecoder.TEMPLATE_ID -> listener.onInstrumentCreated(view.instrument());
+            case AccountCreatedDecoder.TEMPLATE_ID -> listener.onAccountCreated(view.account());
+            case BalanceChangedDecoder.TEMPLATE_ID -> listener.onBalanceChanged(view.balance());
+            case OrderAcceptedDecoder.TEMPLATE_ID -> listener.onOrderAccepted(view.accepted());
+            case OrderTriggeredDecoder.TEMPLATE_ID -> listener.onOrderTriggered(view.triggered());
+            case OrderReducedDecoder.TEMPLATE_ID -> listener.onOrderReduced(view.reduced());
+            case OrderClosedDecoder.TEMPLATE_ID -> listener.onOrderClosed(view.closed());
+            case TradeDecoder.TEMPLATE_ID -> listener.onTrade(view.trade());
+            case CommandRejectedDecoder.TEMPLATE_ID -> listener.onCommandRejected(view.rejected());
+            case StateHashTakenDecoder.TEMPLATE_ID ->
+                listener.onStateHashTaken(stateHash.wrapAndApplyHeader(buffer, offset, header));
+            case OrderReplacedDecoder.TEMPLATE_ID -> listener.onOrderReplaced(view.replaced());
+            case AccountChangedDecoder.TEMPLATE_ID -> listener.onAccountChanged(view.accountChanged());
+            case InstrumentStatusChangedDecoder.TEMPLATE_ID ->
+                listener.onInstrumentStatusChanged(view.instrumentStatus());
+            case FeesChangedDecoder.TEMPLATE_ID -> listener.onFeesChanged(view.fees());
+            case OrderMovedDecoder.TEMPLATE_ID -> listener.onOrderMoved(view.moved());
+            case OrderListCreatedDecoder.TEMPLATE_ID -> listener.onOrderListCreated(view.orderList());
+            case OrderHoldRaisedDecoder.TEMPLATE_ID -> listener.onOrderHoldRaised(view.holdRaised());
+            case OrderPendingDecoder.TEMPLATE_ID -> listener.onOrderPending(view.pending());
+            case OrderRatesChangedDecoder.TEMPLATE_ID -> listener.onOrderRatesChanged(view.orderRates());
+            case OrderRenamedDecoder.TEMPLATE_ID -> listener.onOrderRenamed(view.renamed());
+            case OrderFollowingDecoder.TEMPLATE_ID -> listener.onOrderFollowing(view.following());
+            case CommandAttributedDecoder.TEMPLATE_ID -> listener.onCommandAttributed(view.attribution());
+            default -> throw new IllegalStateException("no listener method for event template " + view.templateId());
+        }
+    }
+}

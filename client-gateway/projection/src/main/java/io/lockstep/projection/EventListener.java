@@ -1,0 +1,82 @@
+package io.lockstep.projection;
+
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.GenesisRecordedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
+import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
+import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.StateHashTakenDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+
+/**
+ * Receives the events of the recorded stream from an {@link EventDispatcher}. A decoder is valid during the call only.
+ * <p>
+ * There are no default methods on purpose: a new event must fail to compile in every consumer.
+ */
+public interface EventListener
+{
+    void onGenesisRecorded(GenesisRecordedDecoder event);
+
+    void onAssetCreated(AssetCreatedDecoder event);
+
+    void onInstrumentCreated(InstrumentCreatedDecoder event);
+
+    void onAccountCreated(AccountCreatedDecoder event);
+
+    void onBalanceChanged(BalanceChangedDecoder event);
+
+    void onOrderAccepted(OrderAcceptedDecoder event);
+
+    void onOrderTriggered(OrderTriggeredDecoder event);
+
+    void onOrderReduced(OrderReducedDecoder event);
+
+    void onOrderClosed(OrderClosedDecoder event);
+
+    void onTrade(TradeDecoder event);
+
+    void onCommandRejected(CommandRejectedDecoder event);
+
+    void onStateHashTaken(StateHashTakenDecoder event);
+
+    void onOrderReplaced(OrderReplacedDecoder event);
+
+    void onAccountChanged(AccountChangedDecoder event);
+
+    void onInstrumentStatusChanged(InstrumentStatusChangedDecoder event);
+
+    void onFeesChanged(FeesChangedDecoder event);
+
+    void onOrderMoved(OrderMovedDecoder event);
+
+    void onOrderListCreated(OrderListCreatedDecoder event);
+
+    void onOrderHoldRaised(OrderHoldRaisedDecoder event);
+
+    void onOrderPending(OrderPendingDecoder event);
+
+    void onOrderRatesChanged(OrderRatesChangedDecoder event);
+
+    void onOrderRenamed(OrderRenamedDecoder event);
+
+    void onOrderFollowing(OrderFollowingDecoder event);
+
+    void onCommandAttributed(CommandAttributedDecoder event);
+}

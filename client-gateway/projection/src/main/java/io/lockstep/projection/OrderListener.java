@@ -1,0 +1,20 @@
+package io.lockstep.projection;
+
+import io.lockstep.sbe.event.TradeDecoder;
+
+/** Receives the changes of an {@link OrderProjection}. Each call passes the order as the event left it. */
+public interface OrderListener
+{
+    /** A new order. The other calls for the same event follow. */
+    void onOpened(OrderView order);
+
+    /** The displayed quantity of an order at its present price changed. 0 means that it is not in the book. */
+    void onDisplayed(OrderView order, long quantityBefore, long quantityAfter);
+
+    void onChanged(OrderView order, OrderChange change);
+
+    void onFill(OrderView order, TradeDecoder trade);
+
+    /** The order has left the projection. Called once, before the change or fill that closed it. */
+    void onClosed(OrderView order);
+}

@@ -1,0 +1,353 @@
+package io.lockstep.projection;
+
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
+import io.lockstep.sbe.event.EventHeaderDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.GenesisRecordedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
+import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
+import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.StateHashTakenDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+
+/**
+ * The open orders of all accounts, as a function of the events. It keeps no closed order: a consumer that wants history
+ * takes them from {@link OrderListener#onClosed}. Events of orders that it does not hold are ignored, so a consumer may
+ * leave out accounts. Not thread-safe.
+ */
+public final class OrderProjection implements EventListener
+{
+    private final HashIndex<OrderView> orders = new HashIndex<>(OrderView::orderId);
+    private final OrderListener listener;
+    /** The order that arrived last, and the event that began its command. */
+    private OrderView taker;
+    private long commandEventSeq;
+    /** The orders of the last list have the ids from the first up to, and without, the second. */
+    private long listId;
+    private long listEndId;
+
+    public OrderProjection(final OrderListener listener)
+    {
+        this.listener = listener;
+    }
+
+    /** An open order, or null. */
+    public OrderView order(final long orderId)
+    {
+        return orders.get(orderId);
+    }
+
+    public int size()
+    {
+        return orders.size();
+    }
+
+    /** Adds a saved open order. The listener is not called. */
+    public void restore(final OrderView order)
+    {
+        orders.add(order);
+    }
+
+    /** Assigns a restored order to its list, for sources that name the list later. */
+    public void restoreListId(final OrderView order, final long orderListId)
+    {
+        order.join(orderListId);
+    }
+
+    @Override
+    public void onOrderListCreated(final OrderListCreatedDecoder event)
+    {
+        listId = event.orderListId();
+        listEndId = listId + event.orderCount();
+    }
+
+    @Override
+    public void onOrderPending(final OrderPendingDecoder event)
+    {
+        final OrderView order = new OrderView(new OrderTerms(
+            event.orderId(), event.accountId(), event.instrumentId(), event.clientOrderId(), event.price(),
+            event.quantity(), OrderState.NONE, event.stopPrice(), event.displayQuantity(), OrderState.NONE,
+            event.side(), event.orderType(), event.timeInForce(), event.selfTradePrevention(),
+            event.eventHeader().clusterTimeNs(), OrderView.NO_ORDER));
+        order.trail(event.trailingDelta(), OrderState.NONE);
+        order.pend();
+        open(order, event.eventHeader());
+    }
+
+    @Override
+    public void onOrderAccepted(final OrderAcceptedDecoder event)
+    {
+        final long timeNs = event.eventHeader().clusterTimeNs();
+        final OrderView pending = orders.get(event.orderId());
+        final OrderView order = null != pending ? pending : new OrderView(new OrderTerms(
+            event.orderId(), event.accountId(), event.instrumentId(), event.clientOrderId(), event.price(),
+            event.quantity(), event.quoteQuantity(), event.stopPrice(), event.displayQuantity(), event.expireTimeNs(),
+            event.side(), event.orderType(), event.timeInForce(), event.selfTradePrevention(), timeNs,
+            OrderView.NO_ORDER));
+        order.accept(timeNs);
+        if (!order.isConditional())
+        {
+            arrive(order, event.eventHeader());
+        }
+        if (null == pending)
+        {
+            open(order, event.eventHeader());
+        }
+        else
+        {
+            update(order, 0, event.eventHeader());
+            listener.onChanged(order, OrderChange.ACCEPTED);
+        }
+    }
+
+    @Override
+    public void onOrderFollowing(final OrderFollowingDecoder event)
+    {
+        final OrderView order = orders.get(event.orderId());
+        if (null != order)
+        {
+            order.trail(event.trailingDelta(), OrderFollowingDecoder.priceNullValue() == event.price() ?
+                order.trailingTimeNs() : event.eventHeader().clusterTimeNs());
+        }
+    }
+
+    @Override
+    public void onOrderTriggered(final OrderTriggeredDecoder event)
+    {
+        final OrderView order = orders.get(event.orderId());
+        if (null != order)
+        {
+            arrive(order, event.eventHeader());
+            order.startWorking(event.eventHeader().clusterTimeNs());
+            update(order, 0, event.eventHeader());
+            listener.onChanged(order, OrderChange.TRIGGERED);
+        }
+    }
+
+    @Override
+    public void onOrderMoved(final OrderMovedDecoder event)
+    {
+        final OrderView order = orders.get(event.orderId());
+        if (null != order)
+        {
+            arrive(order, event.eventHeader());
+            if (0 != order.displayedQuantity())
+            {
+                listener.onDisplayed(order, order.displayedQuantity(), 0);
+            }
+            order.move(event.price());
+            update(order, 0, event.eventHeader());
+            listener.onChanged(order, OrderChange.AMENDED);
+        }
+    }
+
+    /** The OrderReduced that follows reports the change. */
+    @Override
+    public void onOrderRenamed(final OrderRenamedDecoder event)
+    {
+        final OrderView order = orders.get(event.orderId());
+        if (null != order)
+        {
+            order.rename(event.clientOrderId());
+        }
+    }
+
+    @Override
+    public void onOrderReduced(final OrderReducedDecoder event)
+    {
+        final OrderView order = orders.get(event.orderId());
+        if (null != order)
+        {
+            final long before = order.displayedQuantity();
+            final boolean isSelfTrade = CloseReason.SELF_TRADE == event.closeReason();
+            order.reduce(event, order == taker && commandEventSeq == commandOf(event.eventHeader()));
+            update(order, before, event.eventHeader());
+            listener.onChanged(order, isSelfTrade ? OrderChange.DECREMENTED : OrderChange.AMENDED);
+            order.clearOldClientOrderId();
+        }
+    }
+
+    @Override
+    public void onOrderReplaced(final OrderReplacedDecoder event)
+    {
+        final OrderView old = orders.get(event.replacedOrderId());
+        if (null != old)
+        {
+            final long before = old.displayedQuantity();
+            old.close(OrderStatus.CANCELED, CloseReason.REPLACED);
+            update(old, before, event.eventHeader());
+            listener.onChanged(old, OrderChange.ENDED);
+        }
+        final long timeNs = event.eventHeader().clusterTimeNs();
+        final OrderView order = new OrderView(new OrderTerms(
+            event.orderId(), event.accountId(), event.instrumentId(), event.clientOrderId(), event.price(),
+            event.quantity(), OrderState.NONE, OrderState.NONE, OrderState.NONE, OrderState.NONE, event.side(),
+            event.orderType(), event.timeInForce(), event.selfTradePrevention(), timeNs, event.replacedOrderId()));
+        order.startWorking(timeNs);
+        arrive(order, event.eventHeader());
+        open(order, event.eventHeader());
+    }
+
+    @Override
+    public void onOrderClosed(final OrderClosedDecoder event)
+    {
+        final OrderView order = orders.get(event.orderId());
+        if (null != order)
+        {
+            final long before = order.displayedQuantity();
+            order.close(event);
+            update(order, before, event.eventHeader());
+            listener.onChanged(order, OrderStatus.FILLED == order.status() ? OrderChange.COMPLETED : OrderChange.ENDED);
+        }
+        else if (null != taker && taker.orderId() == event.orderId())
+        {
+            // Its last fill has closed it. This event only releases the rest of its hold.
+            taker.close(event);
+            taker.updated(event.eventHeader().clusterTimeNs(), event.eventHeader().eventSeq());
+        }
+    }
+
+    @Override
+    public void onTrade(final TradeDecoder event)
+    {
+        onTrade(event, Side.BUY);
+        onTrade(event, Side.SELL);
+    }
+
+    /** Applies one side of a trade. */
+    public void onTrade(final TradeDecoder event, final Side side)
+    {
+        final OrderView order = orders.get(Side.BUY == side ? event.buyerOrderId() : event.sellerOrderId());
+        if (null != order)
+        {
+            final long before = order.displayedQuantity();
+            order.fill(event, Bool.TRUE != event.auction() && side != event.takerSide());
+            update(order, before, event.eventHeader());
+            listener.onFill(order, event);
+        }
+    }
+
+    private static long commandOf(final EventHeaderDecoder header)
+    {
+        return header.eventSeq() - header.indexInCommand();
+    }
+
+    private void arrive(final OrderView order, final EventHeaderDecoder header)
+    {
+        taker = order;
+        commandEventSeq = commandOf(header);
+    }
+
+    private void open(final OrderView order, final EventHeaderDecoder header)
+    {
+        if (order.orderId() >= listId && order.orderId() < listEndId)
+        {
+            order.join(listId);
+        }
+        orders.add(order);
+        listener.onOpened(order);
+        update(order, 0, header);
+        listener.onChanged(order, OrderChange.ACCEPTED);
+    }
+
+    private void update(final OrderView order, final long displayedBefore, final EventHeaderDecoder header)
+    {
+        order.updated(header.clusterTimeNs(), header.eventSeq());
+        if (displayedBefore != order.displayedQuantity())
+        {
+            listener.onDisplayed(order, displayedBefore, order.displayedQuantity());
+        }
+        if (!order.isOpen())
+        {
+            orders.remove(order);
+            listener.onClosed(order);
+        }
+    }
+
+    // The other events change no order.
+
+    @Override
+    public void onGenesisRecorded(final GenesisRecordedDecoder event)
+    {
+    }
+
+    @Override
+    public void onAssetCreated(final AssetCreatedDecoder event)
+    {
+    }
+
+    @Override
+    public void onInstrumentCreated(final InstrumentCreatedDecoder event)
+    {
+    }
+
+    @Override
+    public void onAccountCreated(final AccountCreatedDecoder event)
+    {
+    }
+
+    @Override
+    public void onBalanceChanged(final BalanceChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onCommandRejected(final CommandRejectedDecoder event)
+    {
+    }
+
+    @Override
+    public void onStateHashTaken(final StateHashTakenDecoder event)
+    {
+    }
+
+    @Override
+    public void onAccountChanged(final AccountChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onFeesChanged(final FeesChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onOrderHoldRaised(final OrderHoldRaisedDecoder event)
+    {
+    }
+
+    @Override
+    public void onOrderRatesChanged(final OrderRatesChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onCommandAttributed(final CommandAttributedDecoder event)
+    {
+    }
+}

@@ -1,0 +1,28 @@
+package io.lockstep.projection;
+
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+
+/** The terms of an order, with its present price, quantity and client order id. See {@link OrderState}. */
+public record OrderTerms(
+    long orderId,
+    long accountId,
+    int instrumentId,
+    String clientOrderId,
+    long price,
+    long quantity,
+    long quoteQuantity,
+    long stopPrice,
+    long displayQuantity,
+    long expireTimeNs,
+    Side side,
+    OrderType orderType,
+    TimeInForce timeInForce,
+    SelfTradePrevention selfTradePrevention,
+    long createTimeNs,
+    long replacedOrderId)
+{
+}

@@ -1,0 +1,461 @@
+package io.lockstep.projection;
+
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * An order as the events describe it. Only its {@link OrderProjection} changes it. There may be millions, so enums are
+ * stored as ordinals, the client order id as bytes, and the fields that a plain limit order lacks in a second object.
+ */
+public final class OrderView implements OrderState
+{
+    /** The replaced order id of an order that replaced none. */
+    public static final long NO_ORDER = 0;
+
+    private static final long AT_CREATION = -1;
+    private static final RareFields DEFAULTS = new RareFields();
+    private static final OrderStatus[] STATUSES = OrderStatus.values();
+    private static final CloseReason[] CLOSE_REASONS = CloseReason.values();
+    private static final Side[] SIDES = Side.values();
+    private static final OrderType[] ORDER_TYPES = OrderType.values();
+    private static final TimeInForce[] TIMES_IN_FORCE = TimeInForce.values();
+    private static final SelfTradePrevention[] SELF_TRADE_MODES = SelfTradePrevention.values();
+
+    /** Links of {@link LinkedOrders}. */
+    OrderView previous;
+    OrderView next;
+
+    private final long orderId;
+    private final long accountId;
+    private final long createTimeNs;
+    private final long replacedOrderId;
+    private final int instrumentId;
+    private final byte side;
+    private final byte orderType;
+    private final byte timeInForce;
+    private final byte selfTradePrevention;
+    private byte[] clientOrderId;
+    private RareFields rare = DEFAULTS;
+    private long price;
+    private long quantity;
+    private long leavesQuantity;
+    private long displayedQuantity;
+    private long cumQuantity;
+    private long cumQuoteAmount;
+    private long updateTimeNs;
+    private long updateEventSeq;
+    private byte status = (byte)OrderStatus.NEW.ordinal();
+    private byte closeReason = (byte)CloseReason.NONE.ordinal();
+    private boolean isOpen = true;
+
+    private static final class RareFields
+    {
+        private long quoteQuantity = NONE;
+        private long stopPrice = NONE;
+        private long displayQuantity = NONE;
+        private long expireTimeNs = NONE;
+        private long workingTimeNs = AT_CREATION;
+        private long orderListId = NO_LIST;
+        private long trailingTimeNs = NONE;
+        private int trailingDelta;
+        private String oldClientOrderId = "";
+    }
+
+    OrderView(final OrderTerms terms)
+    {
+        orderId = terms.orderId();
+        accountId = terms.accountId();
+        instrumentId = terms.instrumentId();
+        clientOrderId = terms.clientOrderId().getBytes(StandardCharsets.ISO_8859_1);
+        price = terms.price();
+        quantity = terms.quantity();
+        leavesQuantity = NONE == quantity ? 0 : quantity;
+        side = (byte)terms.side().ordinal();
+        orderType = (byte)terms.orderType().ordinal();
+        timeInForce = (byte)terms.timeInForce().ordinal();
+        selfTradePrevention = (byte)terms.selfTradePrevention().ordinal();
+        createTimeNs = terms.createTimeNs();
+        replacedOrderId = terms.replacedOrderId();
+        if (NONE != terms.quoteQuantity() || NONE != terms.stopPrice() || NONE != terms.displayQuantity() ||
+            NONE != terms.expireTimeNs())
+        {
+            rare = new RareFields();
+            rare.quoteQuantity = terms.quoteQuantity();
+            rare.stopPrice = terms.stopPrice();
+            rare.displayQuantity = terms.displayQuantity();
+            rare.expireTimeNs = terms.expireTimeNs();
+        }
+    }
+
+    /** Restores a saved order. */
+    public OrderView(final OrderTerms terms, final OrderProgress progress)
+    {
+        this(terms);
+        leavesQuantity = progress.leavesQuantity();
+        displayedQuantity = progress.displayedQuantity();
+        cumQuantity = progress.cumQuantity();
+        cumQuoteAmount = progress.cumQuoteAmount();
+        status(progress.status());
+        closeReason = (byte)progress.closeReason().ordinal();
+        isOpen = progress.isOpen();
+        workingTimeNs(progress.workingTimeNs());
+        updated(progress.updateTimeNs(), progress.updateEventSeq());
+        join(progress.orderListId());
+        trail(progress.trailingDelta(), progress.trailingTimeNs());
+    }
+
+    public OrderTerms terms()
+    {
+        return new OrderTerms(
+            orderId, accountId, instrumentId, clientOrderId(), price, quantity, quoteQuantity(), stopPrice(),
+            displayQuantity(), expireTimeNs(), side(), orderType(), timeInForce(), selfTradePrevention(), createTimeNs,
+            replacedOrderId);
+    }
+
+    public OrderProgress progress()
+    {
+        return new OrderProgress(
+            leavesQuantity, displayedQuantity, cumQuantity, cumQuoteAmount, workingTimeNs(), updateTimeNs,
+            updateEventSeq, status(), closeReason(), isOpen, orderListId(), trailingDelta(), trailingTimeNs());
+    }
+
+    private RareFields writableRare()
+    {
+        if (DEFAULTS == rare)
+        {
+            rare = new RareFields();
+        }
+        return rare;
+    }
+
+    private void status(final OrderStatus newStatus)
+    {
+        status = (byte)newStatus.ordinal();
+    }
+
+    private void workingTimeNs(final long timeNs)
+    {
+        if (timeNs != workingTimeNs())
+        {
+            writableRare().workingTimeNs = timeNs;
+        }
+    }
+
+    void join(final long orderListId)
+    {
+        if (orderListId != orderListId())
+        {
+            writableRare().orderListId = orderListId;
+        }
+    }
+
+    void trail(final int trailingDelta, final long trailingTimeNs)
+    {
+        if (trailingDelta != trailingDelta() || trailingTimeNs != trailingTimeNs())
+        {
+            writableRare().trailingDelta = trailingDelta;
+            rare.trailingTimeNs = trailingTimeNs;
+        }
+    }
+
+    void updated(final long timeNs, final long eventSeq)
+    {
+        updateTimeNs = timeNs;
+        updateEventSeq = eventSeq;
+    }
+
+    /** It waits for the working order of its list. */
+    void pend()
+    {
+        status(OrderStatus.PENDING_NEW);
+        workingTimeNs(NONE);
+    }
+
+    void accept(final long timeNs)
+    {
+        if (isConditional())
+        {
+            status(OrderStatus.PENDING_TRIGGER);
+            workingTimeNs(NONE);
+        }
+        else
+        {
+            startWorking(timeNs);
+        }
+    }
+
+    void startWorking(final long timeNs)
+    {
+        status(OrderStatus.NEW);
+        workingTimeNs(timeNs);
+        displayedQuantity = nextDisplayed();
+    }
+
+    /** The quantity that it displays when it comes to rest, or when its displayed part is used up. */
+    private long nextDisplayed()
+    {
+        final boolean canRest = (TimeInForce.GTC == timeInForce() || TimeInForce.GTD == timeInForce()) &&
+            NONE != price && NONE != quantity && OrderStatus.PENDING_TRIGGER != status();
+        if (!canRest)
+        {
+            return 0;
+        }
+        return NONE == displayQuantity() ? leavesQuantity : Math.min(displayQuantity(), leavesQuantity);
+    }
+
+    private long displayedAfter(final long taken)
+    {
+        final long left = displayedQuantity - taken;
+        return left > 0 ? left : nextDisplayed();
+    }
+
+    /** A maker is filled out of its displayed quantity; a taker, or an order in an auction, out of all of it. */
+    void fill(final TradeDecoder trade, final boolean isMaker)
+    {
+        final boolean isBuyer = Side.BUY == side();
+        cumQuantity = isBuyer ? trade.buyerCumQuantity() : trade.sellerCumQuantity();
+        cumQuoteAmount = isBuyer ? trade.buyerCumQuoteAmount() : trade.sellerCumQuoteAmount();
+        leavesQuantity = isBuyer ? trade.buyerLeavesQuantity() : trade.sellerLeavesQuantity();
+        displayedQuantity = isMaker ? displayedAfter(trade.quantity()) : nextDisplayed();
+        // In older events the leaves quantity of an order by quote quantity can have overflowed, also to 0. A budget
+        // that pays for this fill once more is not spent.
+        isOpen = 0 != leavesQuantity || (NONE == quantity && quoteQuantity() - cumQuoteAmount >= trade.quoteAmount());
+        status(isOpen ? OrderStatus.PARTIALLY_FILLED : OrderStatus.FILLED);
+    }
+
+    void move(final long newPrice)
+    {
+        price = newPrice;
+        displayedQuantity = nextDisplayed();
+    }
+
+    /** The owner reduces the hidden quantity first. Self-trade prevention reduces a maker's displayed quantity. */
+    void reduce(final OrderReducedDecoder reduced, final boolean isTaker)
+    {
+        quantity = reduced.quantity();
+        leavesQuantity = reduced.leavesQuantity();
+        if (isTaker)
+        {
+            displayedQuantity = nextDisplayed();
+        }
+        else if (CloseReason.SELF_TRADE == reduced.closeReason())
+        {
+            displayedQuantity = displayedAfter(reduced.reducedQuantity());
+        }
+        else
+        {
+            displayedQuantity = Math.min(displayedQuantity, leavesQuantity);
+        }
+    }
+
+    void rename(final String newClientOrderId)
+    {
+        writableRare().oldClientOrderId = clientOrderId();
+        clientOrderId = newClientOrderId.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    void clearOldClientOrderId()
+    {
+        if (DEFAULTS != rare)
+        {
+            rare.oldClientOrderId = "";
+        }
+    }
+
+    void close(final OrderClosedDecoder closed)
+    {
+        cumQuantity = closed.cumQuantity();
+        cumQuoteAmount = closed.cumQuoteAmount();
+        close(closed.orderStatus(), closed.closeReason());
+    }
+
+    void close(final OrderStatus finalStatus, final CloseReason reason)
+    {
+        status(finalStatus);
+        closeReason = (byte)reason.ordinal();
+        displayedQuantity = 0;
+        isOpen = false;
+    }
+
+    public boolean isOpen()
+    {
+        return isOpen;
+    }
+
+    /** The quantity that the book shows now. */
+    public long displayedQuantity()
+    {
+        return displayedQuantity;
+    }
+
+    /** The last event that changed it. */
+    public long updateEventSeq()
+    {
+        return updateEventSeq;
+    }
+
+    /** The order that it replaced, or {@link #NO_ORDER}. */
+    public long replacedOrderId()
+    {
+        return replacedOrderId;
+    }
+
+    @Override
+    public long orderId()
+    {
+        return orderId;
+    }
+
+    @Override
+    public long accountId()
+    {
+        return accountId;
+    }
+
+    @Override
+    public long price()
+    {
+        return price;
+    }
+
+    @Override
+    public long quantity()
+    {
+        return quantity;
+    }
+
+    @Override
+    public long cumQuantity()
+    {
+        return cumQuantity;
+    }
+
+    @Override
+    public long cumQuoteAmount()
+    {
+        return cumQuoteAmount;
+    }
+
+    @Override
+    public long createTimeNs()
+    {
+        return createTimeNs;
+    }
+
+    @Override
+    public long updateTimeNs()
+    {
+        return updateTimeNs;
+    }
+
+    @Override
+    public int instrumentId()
+    {
+        return instrumentId;
+    }
+
+    @Override
+    public String clientOrderId()
+    {
+        return new String(clientOrderId, StandardCharsets.ISO_8859_1);
+    }
+
+    @Override
+    public String oldClientOrderId()
+    {
+        return rare.oldClientOrderId;
+    }
+
+    @Override
+    public long quoteQuantity()
+    {
+        return rare.quoteQuantity;
+    }
+
+    @Override
+    public long stopPrice()
+    {
+        return rare.stopPrice;
+    }
+
+    @Override
+    public long displayQuantity()
+    {
+        return rare.displayQuantity;
+    }
+
+    @Override
+    public long expireTimeNs()
+    {
+        return rare.expireTimeNs;
+    }
+
+    @Override
+    public long orderListId()
+    {
+        return rare.orderListId;
+    }
+
+    @Override
+    public long trailingTimeNs()
+    {
+        return rare.trailingTimeNs;
+    }
+
+    @Override
+    public int trailingDelta()
+    {
+        return rare.trailingDelta;
+    }
+
+    @Override
+    public long workingTimeNs()
+    {
+        return AT_CREATION == rare.workingTimeNs ? createTimeNs : rare.workingTimeNs;
+    }
+
+    @Override
+    public OrderStatus status()
+    {
+        return STATUSES[status];
+    }
+
+    @Override
+    public CloseReason closeReason()
+    {
+        return CLOSE_REASONS[closeReason];
+    }
+
+    @Override
+    public Side side()
+    {
+        return SIDES[side];
+    }
+
+    @Override
+    public OrderType orderType()
+    {
+        return ORDER_TYPES[orderType];
+    }
+
+    @Override
+    public TimeInForce timeInForce()
+    {
+        return TIMES_IN_FORCE[timeInForce];
+    }
+
+    @Override
+    public SelfTradePrevention selfTradePrevention()
+    {
+        return SELF_TRADE_MODES[selfTradePrevention];
+    }
+}
