@@ -1,7 +1,7 @@
 package io.lockstep.market;
 
 import io.lockstep.client.EventTail;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import org.agrona.DirectBuffer;
@@ -19,9 +19,7 @@ final class Catalogue
 
     private final Map<String, Asset> assets = new HashMap<>();
     private final Map<String, Instrument> instruments = new HashMap<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final AssetCreatedDecoder asset = new AssetCreatedDecoder();
-    private final InstrumentCreatedDecoder instrument = new InstrumentCreatedDecoder();
+    private final EventView view = new EventView();
     private int lastAssetId;
     private int lastInstrumentId;
 
@@ -61,10 +59,10 @@ final class Catalogue
 
     private void onEvent(final DirectBuffer buffer, final int offset)
     {
-        header.wrap(buffer, offset);
-        if (AssetCreatedDecoder.TEMPLATE_ID == header.templateId())
+        view.wrap(buffer, offset).requireKnown();
+        if (AssetCreatedDecoder.TEMPLATE_ID == view.templateId())
         {
-            asset.wrapAndApplyHeader(buffer, offset, header);
+            final AssetCreatedDecoder asset = view.asset();
             lastAssetId = Math.max(lastAssetId, asset.assetId());
             for (final Coin coin : Coin.ALL)
             {
@@ -74,9 +72,9 @@ final class Catalogue
                 }
             }
         }
-        else if (InstrumentCreatedDecoder.TEMPLATE_ID == header.templateId())
+        else if (InstrumentCreatedDecoder.TEMPLATE_ID == view.templateId())
         {
-            instrument.wrapAndApplyHeader(buffer, offset, header);
+            final InstrumentCreatedDecoder instrument = view.instrument();
             lastInstrumentId = Math.max(lastInstrumentId, instrument.instrumentId());
             for (final Market market : Market.ALL)
             {

@@ -1,14 +1,12 @@
 package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
-import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
@@ -27,36 +25,21 @@ import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
-import org.agrona.DirectBuffer;
 
-/** Decodes an event and calls the {@link EventListener} method for its template. Not thread-safe. */
+/** Calls the {@link EventListener} method for the template of an event. */
 public final class EventDispatcher
 {
-    private final EventView view = new EventView();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final StateHashTakenDecoder stateHash = new StateHashTakenDecoder();
-    private DirectBuffer buffer;
-    private int offset;
+    private EventDispatcher()
+    {
+    }
 
     /**
-     * Selects the event for {@link #dispatch}.
-     *
-     * @param eventOffset of its SBE message header.
-     * @return its header.
      * @throws UnknownEventException for an event that this version does not know. It may move money, so the consumer
      *                               must stop.
      */
-    public EventHeaderDecoder wrap(final DirectBuffer eventBuffer, final int eventOffset)
+    public static void dispatch(final EventView view, final EventListener listener)
     {
-        buffer = eventBuffer;
-        offset = eventOffset;
-        return view.wrap(eventBuffer, eventOffset).requireKnown().header();
-    }
-
-    /** Passes the wrapped event to a listener. */
-    public void dispatch(final EventListener listener)
-    {
-        switch (view.templateId())
+        switch (view.requireKnown().templateId())
         {
             case GenesisRecordedDecoder.TEMPLATE_ID -> listener.onGenesisRecorded(view.genesis());
             case AssetCreatedDecoder.TEMPLATE_ID -> listener.onAssetCreated(view.asset());
@@ -69,8 +52,7 @@ public final class EventDispatcher
             case OrderClosedDecoder.TEMPLATE_ID -> listener.onOrderClosed(view.closed());
             case TradeDecoder.TEMPLATE_ID -> listener.onTrade(view.trade());
             case CommandRejectedDecoder.TEMPLATE_ID -> listener.onCommandRejected(view.rejected());
-            case StateHashTakenDecoder.TEMPLATE_ID ->
-                listener.onStateHashTaken(stateHash.wrapAndApplyHeader(buffer, offset, header));
+            case StateHashTakenDecoder.TEMPLATE_ID -> listener.onStateHashTaken(view.stateHash());
             case OrderReplacedDecoder.TEMPLATE_ID -> listener.onOrderReplaced(view.replaced());
             case AccountChangedDecoder.TEMPLATE_ID -> listener.onAccountChanged(view.accountChanged());
             case InstrumentStatusChangedDecoder.TEMPLATE_ID ->

@@ -1,6 +1,5 @@
 package io.lockstep.projection;
 
-import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;

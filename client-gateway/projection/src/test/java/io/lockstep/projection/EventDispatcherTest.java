@@ -1,5 +1,6 @@
 package io.lockstep.projection;
 
+import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.TradeDecoder;
@@ -24,7 +25,6 @@ class EventDispatcherTest
 {
     private static final int OFFSET = 16;
 
-    private final EventDispatcher dispatcher = new EventDispatcher();
     private final List<String> calls = new ArrayList<>();
     private final EventListener listener = (EventListener)Proxy.newProxyInstance(
         getClass().getClassLoader(), new Class<?>[]{EventListener.class}, (proxy, method, arguments) ->
@@ -37,8 +37,7 @@ class EventDispatcherTest
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
         new MessageHeaderEncoder().wrap(buffer, OFFSET).schemaId(schemaId).templateId(templateId).blockLength(512);
-        dispatcher.wrap(buffer, OFFSET);
-        dispatcher.dispatch(listener);
+        EventDispatcher.dispatch(new EventView().wrap(buffer, OFFSET), listener);
     }
 
     @Test

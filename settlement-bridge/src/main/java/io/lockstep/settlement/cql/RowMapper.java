@@ -3,25 +3,33 @@ package io.lockstep.settlement.cql;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.LedgerLegs;
+import io.lockstep.projection.EventDispatcher;
+import io.lockstep.projection.EventListener;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.SinkPosition;
@@ -48,6 +56,7 @@ public final class RowMapper
 
     private static final int DAY_OF_MONTH_BASE = 100;
 
+    private final EventListener listener = new RowListener();
     private final EventView view = new EventView();
     private final KeyRange range;
     private final RowBatch rows;
@@ -58,6 +67,7 @@ public final class RowMapper
     private final StatisticsRows statistics;
     private final MoneyStates moneyStates;
     private final Map<BalanceKey, LedgerLeg> balances = new HashMap<>();
+    private SettlementEvent current;
 
     private record BalanceKey(long accountId, int assetId)
     {
@@ -145,31 +155,8 @@ public final class RowMapper
     {
         view.wrap(event.buffer(), 0);
         rows.begin(view.header());
-        switch (view.templateId())
-        {
-            case AssetCreatedDecoder.TEMPLATE_ID -> reference.asset(view.asset());
-            case InstrumentCreatedDecoder.TEMPLATE_ID -> reference.instrument(view.instrument());
-            case InstrumentStatusChangedDecoder.TEMPLATE_ID -> reference.instrumentStatus(view.instrumentStatus());
-            case AccountCreatedDecoder.TEMPLATE_ID -> reference.account(view.account());
-            case AccountChangedDecoder.TEMPLATE_ID -> reference.account(view.accountChanged());
-            case FeesChangedDecoder.TEMPLATE_ID -> reference.fees(view.fees());
-            case OrderAcceptedDecoder.TEMPLATE_ID -> accepted(view.accepted());
-            case OrderTriggeredDecoder.TEMPLATE_ID -> orders.triggered(view.triggered());
-            case OrderPendingDecoder.TEMPLATE_ID -> orders.pending(view.pending());
-            case OrderFollowingDecoder.TEMPLATE_ID -> orders.following(view.following());
-            case OrderListCreatedDecoder.TEMPLATE_ID -> orders.listed(view.orderList());
-            case OrderMovedDecoder.TEMPLATE_ID -> orders.moved(view.moved());
-            case OrderReducedDecoder.TEMPLATE_ID -> orders.reduced(view.reduced());
-            case OrderRenamedDecoder.TEMPLATE_ID -> orders.renamed(view.renamed());
-            case OrderReplacedDecoder.TEMPLATE_ID -> replaced(view.replaced());
-            case OrderClosedDecoder.TEMPLATE_ID -> closed(view.closed());
-            case TradeDecoder.TEMPLATE_ID -> trade(event, view.trade());
-            case BalanceChangedDecoder.TEMPLATE_ID -> money(view.balance());
-            default ->
-            {
-                // Its legs, if it has any, are all there is to store.
-            }
-        }
+        current = event;
+        EventDispatcher.dispatch(view, listener);
         LedgerLegs.forEach(view, this::leg);
     }
 
@@ -314,5 +301,148 @@ public final class RowMapper
             .set("fee_asset_id", buyer ? trade.baseAssetId() : trade.quoteAssetId())
             .set("auction", Bool.TRUE == trade.auction())
             .set("settled_at", rows.time());
+    }
+
+    private final class RowListener implements EventListener
+    {
+        @Override
+        public void onAssetCreated(final AssetCreatedDecoder decoder)
+        {
+            reference.asset(decoder);
+        }
+
+        @Override
+        public void onInstrumentCreated(final InstrumentCreatedDecoder decoder)
+        {
+            reference.instrument(decoder);
+        }
+
+        @Override
+        public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder decoder)
+        {
+            reference.instrumentStatus(decoder);
+        }
+
+        @Override
+        public void onAccountCreated(final AccountCreatedDecoder decoder)
+        {
+            reference.account(decoder);
+        }
+
+        @Override
+        public void onAccountChanged(final AccountChangedDecoder decoder)
+        {
+            reference.account(decoder);
+        }
+
+        @Override
+        public void onFeesChanged(final FeesChangedDecoder decoder)
+        {
+            reference.fees(decoder);
+        }
+
+        @Override
+        public void onOrderAccepted(final OrderAcceptedDecoder decoder)
+        {
+            accepted(decoder);
+        }
+
+        @Override
+        public void onOrderTriggered(final OrderTriggeredDecoder decoder)
+        {
+            orders.triggered(decoder);
+        }
+
+        @Override
+        public void onOrderPending(final OrderPendingDecoder decoder)
+        {
+            orders.pending(decoder);
+        }
+
+        @Override
+        public void onOrderFollowing(final OrderFollowingDecoder decoder)
+        {
+            orders.following(decoder);
+        }
+
+        @Override
+        public void onOrderListCreated(final OrderListCreatedDecoder decoder)
+        {
+            orders.listed(decoder);
+        }
+
+        @Override
+        public void onOrderMoved(final OrderMovedDecoder decoder)
+        {
+            orders.moved(decoder);
+        }
+
+        @Override
+        public void onOrderReduced(final OrderReducedDecoder decoder)
+        {
+            orders.reduced(decoder);
+        }
+
+        @Override
+        public void onOrderRenamed(final OrderRenamedDecoder decoder)
+        {
+            orders.renamed(decoder);
+        }
+
+        @Override
+        public void onOrderReplaced(final OrderReplacedDecoder decoder)
+        {
+            replaced(decoder);
+        }
+
+        @Override
+        public void onOrderClosed(final OrderClosedDecoder decoder)
+        {
+            closed(decoder);
+        }
+
+        @Override
+        public void onTrade(final TradeDecoder decoder)
+        {
+            trade(current, decoder);
+        }
+
+        @Override
+        public void onBalanceChanged(final BalanceChangedDecoder decoder)
+        {
+            money(decoder);
+        }
+
+        // Of the other events only the legs are stored, if they have any.
+
+        @Override
+        public void onGenesisRecorded(final GenesisRecordedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onCommandRejected(final CommandRejectedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onStateHashTaken(final StateHashTakenDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderHoldRaised(final OrderHoldRaisedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderRatesChanged(final OrderRatesChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onCommandAttributed(final CommandAttributedDecoder decoder)
+        {
+        }
     }
 }

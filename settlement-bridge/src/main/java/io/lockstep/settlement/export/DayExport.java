@@ -74,7 +74,7 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
     {
         try
         {
-            final long timeNs = event.view().header().clusterTimeNs();
+            final long timeNs = event.view().requireKnown().header().clusterTimeNs();
             final LocalDate day = DayFiles.dayOf(timeNs);
             if (day.isAfter(today))
             {

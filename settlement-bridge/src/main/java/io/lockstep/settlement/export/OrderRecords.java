@@ -2,16 +2,34 @@ package io.lockstep.settlement.export;
 
 import io.lockstep.client.OrderTypes;
 import io.lockstep.client.event.EventView;
+import io.lockstep.projection.EventDispatcher;
+import io.lockstep.projection.EventListener;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.GenesisRecordedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -24,6 +42,7 @@ import java.util.function.Consumer;
  */
 final class OrderRecords implements DayRecords
 {
+    private final EventListener listener = new RecordListener();
     private final Markets markets = new Markets();
     private final Long2ObjectHashMap<OrderFacts> open = new Long2ObjectHashMap<>();
     private final List<OrderFacts> over = new ArrayList<>();
@@ -48,18 +67,7 @@ final class OrderRecords implements DayRecords
         recordInEvent = 0;
         final EventView view = recorded.view();
         markets.learn(view);
-        switch (view.templateId())
-        {
-            case OrderPendingDecoder.TEMPLATE_ID -> pending(view.pending());
-            case OrderAcceptedDecoder.TEMPLATE_ID -> accepted(view.accepted());
-            case OrderTriggeredDecoder.TEMPLATE_ID -> triggered(view.triggered());
-            case OrderReducedDecoder.TEMPLATE_ID -> reduced(view.reduced());
-            case OrderMovedDecoder.TEMPLATE_ID -> moved(view.moved());
-            case OrderReplacedDecoder.TEMPLATE_ID -> replaced(view.replaced());
-            case OrderClosedDecoder.TEMPLATE_ID -> closed(view.closed());
-            case TradeDecoder.TEMPLATE_ID -> trade(view.trade());
-            default -> view.requireKnown();
-        }
+        EventDispatcher.dispatch(view, listener);
         if (0 != view.header().lastOfCommand())
         {
             // Not before: what is left of a hold is given back in an event of its own after the last fill.
@@ -187,5 +195,138 @@ final class OrderRecords implements DayRecords
     private long timeNs()
     {
         return event.view().header().clusterTimeNs();
+    }
+
+    private final class RecordListener implements EventListener
+    {
+        @Override
+        public void onOrderPending(final OrderPendingDecoder decoder)
+        {
+            pending(decoder);
+        }
+
+        @Override
+        public void onOrderAccepted(final OrderAcceptedDecoder decoder)
+        {
+            accepted(decoder);
+        }
+
+        @Override
+        public void onOrderTriggered(final OrderTriggeredDecoder decoder)
+        {
+            triggered(decoder);
+        }
+
+        @Override
+        public void onOrderReduced(final OrderReducedDecoder decoder)
+        {
+            reduced(decoder);
+        }
+
+        @Override
+        public void onOrderMoved(final OrderMovedDecoder decoder)
+        {
+            moved(decoder);
+        }
+
+        @Override
+        public void onOrderReplaced(final OrderReplacedDecoder decoder)
+        {
+            replaced(decoder);
+        }
+
+        @Override
+        public void onOrderClosed(final OrderClosedDecoder decoder)
+        {
+            closed(decoder);
+        }
+
+        @Override
+        public void onTrade(final TradeDecoder decoder)
+        {
+            trade(decoder);
+        }
+
+        // The other events have no order record.
+
+        @Override
+        public void onGenesisRecorded(final GenesisRecordedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onAssetCreated(final AssetCreatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onInstrumentCreated(final InstrumentCreatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onAccountCreated(final AccountCreatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onBalanceChanged(final BalanceChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onCommandRejected(final CommandRejectedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onStateHashTaken(final StateHashTakenDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onAccountChanged(final AccountChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onFeesChanged(final FeesChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderListCreated(final OrderListCreatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderHoldRaised(final OrderHoldRaisedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderRatesChanged(final OrderRatesChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderRenamed(final OrderRenamedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderFollowing(final OrderFollowingDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onCommandAttributed(final CommandAttributedDecoder decoder)
+        {
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.settlement.export;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.sbe.client.CreateAccountDecoder;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.common.CloseReason;
@@ -66,6 +67,16 @@ class DayExportTest
     private List<String> lines(final String name) throws IOException
     {
         return Files.readAllLines(directory.resolve(name));
+    }
+
+    @Test
+    void shouldStopEveryExportAtAnUnknownEvent()
+    {
+        final List<SettlementEvent> events = new EventStreamFixture().begin().fromTheFuture(99).events();
+        for (final DayExport.Kind kind : DayExport.Kind.values())
+        {
+            assertThrows(UnknownEventException.class, () -> export(kind, events, DAY, DAY), kind.name());
+        }
     }
 
     @Test

@@ -59,6 +59,7 @@ public final class EventView
     private final CommandRejectedDecoder rejected = new CommandRejectedDecoder();
     private final OrderRatesChangedDecoder orderRates = new OrderRatesChangedDecoder();
     private final CommandAttributedDecoder attribution = new CommandAttributedDecoder();
+    private final StateHashTakenDecoder stateHash = new StateHashTakenDecoder();
     private DirectBuffer buffer;
     private int offset;
 
@@ -313,5 +314,13 @@ public final class EventView
     public OrderRatesChangedDecoder orderRates()
     {
         return orderRates.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    /**
+     * @return the event as StateHashTaken.
+     */
+    public StateHashTakenDecoder stateHash()
+    {
+        return stateHash.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 }

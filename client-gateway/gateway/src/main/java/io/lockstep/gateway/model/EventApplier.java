@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.client.event.EventView;
 import io.lockstep.projection.EventDispatcher;
 import io.lockstep.projection.EventListener;
 import io.lockstep.projection.OrderView;
@@ -39,7 +40,7 @@ import org.agrona.DirectBuffer;
  */
 final class EventApplier implements EventListener
 {
-    private final EventDispatcher dispatcher = new EventDispatcher();
+    private final EventView view = new EventView();
     private final ModelState state;
     private final OrderStore orders;
 
@@ -53,10 +54,10 @@ final class EventApplier implements EventListener
     {
         // An exception leaves the model unreadable.
         state.isAtCommandBoundary = false;
-        final EventHeaderDecoder header = dispatcher.wrap(buffer, offset);
+        final EventHeaderDecoder header = view.wrap(buffer, offset).requireKnown().header();
         state.eventSeq = header.eventSeq();
         state.clusterTimeNs = header.clusterTimeNs();
-        dispatcher.dispatch(this);
+        EventDispatcher.dispatch(view, this);
         if (0 != header.lastOfCommand())
         {
             state.isAtCommandBoundary = true;

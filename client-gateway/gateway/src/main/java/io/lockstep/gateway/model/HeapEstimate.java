@@ -17,7 +17,7 @@ public final class HeapEstimate
     static final long ACCOUNT_TRADE_BYTES = 90;
     /** A deposit, a withdrawal, an amendment, a day's balances, or the order counts of an account. */
     static final long HISTORY_ENTRY_BYTES = 150;
-    static final long MARKET_BYTES = 4_000;
+    static final long MARKET_BYTES = 2_000;
     static final long LEVEL_BYTES = 120;
     static final long MARKET_TRADE_BYTES = 60;
     static final long WINDOW_SLICE_BYTES = 160;

@@ -64,6 +64,7 @@ public final class EventScript
     private final Map<String, long[]> balances = new HashMap<>();
     private final Map<Long, Long> leaves = new HashMap<>();
     private final Map<Long, Long> quantities = new HashMap<>();
+    private final Map<Long, long[]> quoteOrderFills = new HashMap<>();
     private long eventSeq;
     private long timeMs = 1_700_000_000_000L;
     private int indexInCommand;
@@ -455,7 +456,7 @@ public final class EventScript
         return emit();
     }
 
-    /** A fill of two orders; cumulative amounts are those of the fill, fees 10 units each, no refund. */
+    /** A fill, with fees of 10 units each. Only a buy by quote quantity has true cumulative amounts. */
     public EventScript trade(
         final long tradeId,
         final long buyerOrderId,
@@ -495,14 +496,18 @@ public final class EventScript
         final long fee = 10;
         final long buyerLeaves = leaves.merge(buyerOrderId, 0L, (left, none) -> Math.max(0, left - quantity));
         final long sellerLeaves = leaves.merge(sellerOrderId, 0L, (left, none) -> Math.max(0, left - quantity));
+        final long[] bought = OrderState.NONE == quantities.getOrDefault(buyerOrderId, 0L) ?
+            quoteOrderFills.computeIfAbsent(buyerOrderId, (id) -> new long[2]) : new long[2];
+        bought[0] += quantity;
+        bought[1] += quote;
         final TradeEncoder event = new TradeEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .tradeId(ids[0]).price(price).quantity(quantity).quoteAmount(quote)
             .buyerOrderId(buyerOrderId).sellerOrderId(sellerOrderId)
             .buyerAccountId(buyer).sellerAccountId(seller).buyerAccountSeq(1).sellerAccountSeq(1)
             .buyerLeavesQuantity(null == nextBuyerLeaves ? buyerLeaves : nextBuyerLeaves)
             .sellerLeavesQuantity(sellerLeaves)
-            .buyerCumQuantity(quantity).sellerCumQuantity(quantity)
-            .buyerCumQuoteAmount(quote).sellerCumQuoteAmount(quote)
+            .buyerCumQuantity(bought[0]).sellerCumQuantity(quantity)
+            .buyerCumQuoteAmount(bought[1]).sellerCumQuoteAmount(quote)
             .buyerFee(fee).sellerFee(fee).buyerRefund(0).baseAmount(base)
             .instrumentId(market).baseAssetId(BTC).quoteAssetId(USDT).takerSide(takerSide)
             .auction(isAuction ? Bool.TRUE : Bool.FALSE).reserved2(0);
