@@ -12,4 +12,6 @@ public final class AmendOrder
     public long quantity;
     /** Client order id from now on, or empty to keep the one that it has. */
     public final RequestId newClientOrderId = new RequestId();
+    /** Whether the new id may be that of any closed order, and not only of a cancelled one. */
+    public boolean isIdFreedByClose;
 }

@@ -490,6 +490,44 @@ public final class ExchangeStateMachine
     }
 
     /**
+     * Look up the orders of one command. This emits no event.
+     *
+     * @param accountId    owner.
+     * @param firstOrderId the other orders have the ids that follow.
+     * @param count        at most the orders of a list.
+     * @return the outcome, with the orders that are still remembered.
+     */
+    public CommandOutcome queryOrders(final long accountId, final long firstOrderId, final int count)
+    {
+        return begin() ? orders.query(accountId, firstOrderId, count) : outcome;
+    }
+
+    /**
+     * @param accountId  owner.
+     * @param transferId of a hold that was applied.
+     * @return WITHDRAWAL_HOLD while it is pending, then WITHDRAWAL_SETTLE or WITHDRAWAL_RELEASE.
+     */
+    public BalanceReason withdrawalState(final long accountId, final RequestId transferId)
+    {
+        return treasury.withdrawalState(accountId, transferId);
+    }
+
+    /**
+     * The verdict on a rejected order is forgotten. From now on a copy of that order is rejected as stale.
+     *
+     * @param accountId     any value.
+     * @param requestTimeNs of the order.
+     */
+    public void forgetRejectedOrder(final long accountId, final long requestTimeNs)
+    {
+        final Account account = state.ubs.account(accountId);
+        if (null != account)
+        {
+            account.onOrderForgotten(requestTimeNs);
+        }
+    }
+
+    /**
      * Compute the state hash and emit it as an event.
      *
      * @return the state hash, unsigned.

@@ -23,6 +23,9 @@ import io.lockstep.core.ubs.UBSCore;
  */
 final class MatchingEngine
 {
+    /** Below this feature level the open quantity of an order by quote quantity overflows, and logs must replay. */
+    private static final int SATURATES_LEAVES = 5;
+
     private final ExchangeState state;
     private final UBSCore ubs;
     private final Books books;
@@ -146,12 +149,18 @@ final class MatchingEngine
         return (taker.quoteQuantity() - taker.cumQuoteAmount()) / lotPrice;
     }
 
+    /** At a tiny price the rest of the amount affords more than a quantity can express, so the result saturates. */
+    private long leavesByQuote(final Order taker, final long priceTicks, final Instrument instrument)
+    {
+        final long lots = affordableLots(taker, priceTicks * instrument.quotePerTickLot());
+        return state.featureLevel >= SATURATES_LEAVES ? Math.min(lots, Long.MAX_VALUE / instrument.lotSize()) : lots;
+    }
+
     private void fill(final Order taker, final long lots, final long priceTicks, final Instrument instrument)
     {
         final Trade trade = settlement.settle(taker, maker, lots, priceTicks, false);
         books.fill(maker, lots);
-        taker.leavesLots(taker.isByQuote() ?
-            affordableLots(taker, priceTicks * instrument.quotePerTickLot()) : taker.leavesLots() - lots);
+        taker.leavesLots(taker.isByQuote() ? leavesByQuote(taker, priceTicks, instrument) : taker.leavesLots() - lots);
         instrument.onTrade(priceTicks);
         events.onTrade(trade);
         if (maker.isInList())

@@ -20,4 +20,6 @@ public final class MoneyCommand
     public final RequestId transferId = new RequestId();
     /** An administrator's reason for an adjustment. */
     public final RequestId note = new RequestId();
+    /** Whether it may be a copy of a rejected command whose verdict was evicted. It is then stale, unless applied. */
+    public boolean mayBeForgottenCopy;
 }

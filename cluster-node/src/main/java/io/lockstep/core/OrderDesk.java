@@ -116,7 +116,14 @@ final class OrderDesk
     /** The owner's order that already has this client order id, or null. */
     Order findKnown(final PlaceOrder command, final OrderDraft draft)
     {
-        return state.orders.find(ubs.accountAt(draft.accountIndex), command.clientOrderId);
+        final Order known = state.orders.find(ubs.accountAt(draft.accountIndex), command.clientOrderId);
+        return null != known && command.isIdFreedByClose && known.isEnded() ? null : known;
+    }
+
+    /** Whether a command repeats the one that placed a known order. Under Binance's rule none does. */
+    static boolean isRepeat(final Order known, final PlaceOrder command, final OrderDraft draft)
+    {
+        return known.fingerprint() == draft.fingerprint && !command.isIdFreedByClose;
     }
 
     /**
@@ -131,7 +138,7 @@ final class OrderDesk
     /** Answers a repeated command with its order. A different command with the same id is refused. */
     private CommandOutcome answerAgain(final Order known, final long targetOrderId, final PlaceOrder command)
     {
-        if (known.fingerprint() != draft.fingerprint)
+        if (!isRepeat(known, command, draft))
         {
             return refuse(RejectCode.DUPLICATE_CLIENT_ORDER_ID, targetOrderId, command);
         }
@@ -240,7 +247,7 @@ final class OrderDesk
         }
         draft.fingerprint = OrderFingerprint.of(replacement, OrderFingerprint.targetKey(command.target));
         final Order known = findKnown(replacement, draft);
-        if (null != known)
+        if (null != known && !(replacement.isIdFreedByClose && hasTarget && known.orderId() == target.orderId()))
         {
             return answerAgain(known, command.target.orderId, replacement);
         }
@@ -419,7 +426,7 @@ final class OrderDesk
             return RejectCode.INVALID_REQUEST_ID;
         }
         final Order known = state.orders.find(target.owner(), command.newClientOrderId);
-        if (null != known && !known.closeReason().isCancelByOwner())
+        if (null != known && !(command.isIdFreedByClose ? known.isEnded() : known.closeReason().isCancelByOwner()))
         {
             return RejectCode.DUPLICATE_CLIENT_ORDER_ID;
         }
@@ -476,6 +483,21 @@ final class OrderDesk
     {
         final RejectCode code = find(query);
         return RejectCode.NONE == code ? outcome : outcome.reject(code);
+    }
+
+    /** Puts the remembered ones of consecutive orders into the outcome. */
+    CommandOutcome query(final long accountId, final long firstOrderId, final int count)
+    {
+        final int accountIndex = ubs.accountIndex(accountId);
+        for (int i = 0; i < count && UBSCore.NO_ACCOUNT != accountIndex; i++)
+        {
+            final Order found = state.orders.find(accountIndex, firstOrderId + i);
+            if (null != found)
+            {
+                outcome.addOrderState(found);
+            }
+        }
+        return outcome;
     }
 
     /** Sets {@link #target} to the open order that a command names. Returns false when there is none. */

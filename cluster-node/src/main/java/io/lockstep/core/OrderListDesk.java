@@ -116,7 +116,7 @@ final class OrderListDesk
         {
             drafts[i].fingerprint = OrderFingerprint.of(command, i);
             final Order known = desk.findKnown(command.orders[i], drafts[i]);
-            if (null != known && known.fingerprint() != drafts[i].fingerprint)
+            if (null != known && !OrderDesk.isRepeat(known, command.orders[i], drafts[i]))
             {
                 return RejectCode.DUPLICATE_CLIENT_ORDER_ID;
             }

@@ -34,4 +34,6 @@ public final class PlaceOrder
     public final RequestId clientOrderId = new RequestId();
     /** Whether the client order id may be that of an order which its owner has cancelled. */
     public boolean mayReuseId;
+    /** Binance's rule: the id of a closed order is free, and that of an open order is rejected. */
+    public boolean isIdFreedByClose;
 }

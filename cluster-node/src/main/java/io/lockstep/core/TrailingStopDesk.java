@@ -53,7 +53,7 @@ final class TrailingStopDesk
         final Order known = desk.findKnown(command.order, draft);
         if (null != known && !(command.order.mayReuseId && OrderDesk.isIdFree(known, command.order)))
         {
-            return known.fingerprint() == draft.fingerprint ? outcome.duplicate().withOrderState(known) :
+            return OrderDesk.isRepeat(known, command.order, draft) ? outcome.duplicate().withOrderState(known) :
                 refuse(RejectCode.DUPLICATE_CLIENT_ORDER_ID, command.order);
         }
         code = checkOrder(command);

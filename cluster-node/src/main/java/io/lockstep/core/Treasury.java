@@ -140,7 +140,7 @@ final class Treasury
         {
             return known;
         }
-        if (command.requestTimeNs < state.nowNs - ExchangeLimits.MAX_REQUEST_AGE_NS ||
+        if (command.mayBeForgottenCopy || command.requestTimeNs < state.nowNs - ExchangeLimits.MAX_REQUEST_AGE_NS ||
             command.requestTimeNs > state.nowNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS)
         {
             return RejectCode.STALE_REQUEST;
@@ -200,6 +200,14 @@ final class Treasury
         // must never be refused for lack of room.
         return transfers.hasRoomFor(withdrawals.size() + (isHold ? 2 : 1)) && ubs.hasRoomFor(1) &&
             (!isHold || withdrawals.hasRoom());
+    }
+
+    BalanceReason withdrawalState(final long accountId, final RequestId transferId)
+    {
+        final int place = transfers.findCompletion(accountId, transferId);
+        return TransferLog.NONE == place ? BalanceReason.WITHDRAWAL_HOLD :
+            TransferLog.SETTLED == transfers.kind(place) ? BalanceReason.WITHDRAWAL_SETTLE :
+            BalanceReason.WITHDRAWAL_RELEASE;
     }
 
     /** Applies the second phase of a withdrawal. */

@@ -8,7 +8,6 @@ import io.lockstep.core.WithdrawalCompletion;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
-import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.BalanceQueryDecoder;
@@ -20,6 +19,7 @@ import io.lockstep.sbe.client.TransferDecoder;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.OrderStatus;
 import org.agrona.DirectBuffer;
 
 /**
@@ -41,9 +41,15 @@ final class AccountIngress
     private final ExchangeStateMachine core;
     private final EventPublisher events;
     private final ResultPublisher replies;
+    private final Deduplicator deduplicator;
 
-    AccountIngress(final ExchangeStateMachine core, final EventPublisher events, final ResultPublisher replies)
+    AccountIngress(
+        final ExchangeStateMachine core,
+        final EventPublisher events,
+        final ResultPublisher replies,
+        final Deduplicator deduplicator)
     {
+        this.deduplicator = deduplicator;
         this.core = core;
         this.events = events;
         this.replies = replies;
@@ -51,6 +57,7 @@ final class AccountIngress
 
     void dispatch(final CommandDecoder command, final DirectBuffer buffer, final int body)
     {
+        money.mayBeForgottenCopy = deduplicator.mayBeForgottenMoneyCopy();
         switch (command.templateId())
         {
             case DepositDecoder.TEMPLATE_ID:
@@ -79,10 +86,7 @@ final class AccountIngress
 
             case CreateAccountDecoder.TEMPLATE_ID:
                 createAccount.wrap(buffer, body, command.blockLength(), command.version());
-                answer(
-                    core.createAccount(createAccount.accountId(), createAccount.feeGroupId()),
-                    command.accountId(),
-                    null);
+                answer(core.createAccount(createAccount.accountId(), createAccount.feeGroupId()), command.accountId());
                 break;
 
             case UpdateAccountDecoder.TEMPLATE_ID:
@@ -98,10 +102,45 @@ final class AccountIngress
         }
     }
 
-    private void answer(final CommandOutcome outcome, final long accountId, final RequestId requestId)
+    private void answer(final CommandOutcome outcome, final long accountId)
     {
         events.endCommand();
-        replies.result(outcome, accountId, Quantities.NULL_VALUE, requestId, core.nowNs());
+        replies.result(outcome, accountId, Quantities.NULL_VALUE, null, core.nowNs());
+    }
+
+    private void answerMoney(final CommandOutcome outcome)
+    {
+        final long available = RejectCode.INSUFFICIENT_BALANCE == outcome.code() ?
+            core.balances().available(balanceOfMoney()) : outcome.available();
+        events.endCommand();
+        replies.moneyResult(
+            outcome, money.accountId, money.transferId, available, outcome.held(), OrderStatus.NULL_VAL, core.nowNs());
+    }
+
+    /** A repeated hold has the present state and balance. The first ones would show money as held that is free. */
+    private void answerHold(final CommandOutcome outcome)
+    {
+        if (RejectCode.NONE != outcome.code())
+        {
+            answerMoney(outcome);
+            return;
+        }
+        final OrderStatus status = switch (core.withdrawalState(money.accountId, money.transferId))
+        {
+            case WITHDRAWAL_SETTLE -> OrderStatus.FILLED;
+            case WITHDRAWAL_RELEASE -> OrderStatus.CANCELED;
+            default -> OrderStatus.NEW;
+        };
+        final int balance = balanceOfMoney();
+        events.endCommand();
+        replies.moneyResult(
+            outcome, money.accountId, money.transferId, core.balances().available(balance),
+            core.balances().held(balance), status, core.nowNs());
+    }
+
+    private int balanceOfMoney()
+    {
+        return core.balances().balance(core.balances().accountIndex(money.accountId), money.assetId);
     }
 
     private void onDeposit(final CommandDecoder command, final DirectBuffer buffer, final int body)
@@ -112,7 +151,7 @@ final class AccountIngress
         money.amount = deposit.amount();
         money.requestTimeNs = deposit.requestTimeNs();
         AsciiFields.get(buffer, body + DepositDecoder.transferIdEncodingOffset(), money.transferId);
-        answer(core.deposit(money), money.accountId, money.transferId);
+        answerMoney(core.deposit(money));
     }
 
     private void onWithdraw(final CommandDecoder command, final DirectBuffer buffer, final int body)
@@ -123,7 +162,7 @@ final class AccountIngress
         money.amount = withdraw.amount();
         money.requestTimeNs = withdraw.requestTimeNs();
         AsciiFields.get(buffer, body + WithdrawDecoder.transferIdEncodingOffset(), money.transferId);
-        answer(core.withdraw(money), money.accountId, money.transferId);
+        answerMoney(core.withdraw(money));
     }
 
     private void onTransfer(final CommandDecoder command, final DirectBuffer buffer, final int body)
@@ -135,7 +174,7 @@ final class AccountIngress
         money.amount = transfer.amount();
         money.requestTimeNs = transfer.requestTimeNs();
         AsciiFields.get(buffer, body + TransferDecoder.transferIdEncodingOffset(), money.transferId);
-        answer(core.transfer(money), money.accountId, money.transferId);
+        answerMoney(core.transfer(money));
     }
 
     private void onHoldWithdrawal(final CommandDecoder command, final DirectBuffer buffer, final int body)
@@ -146,7 +185,7 @@ final class AccountIngress
         money.amount = holdWithdrawal.amount();
         money.requestTimeNs = holdWithdrawal.requestTimeNs();
         AsciiFields.get(buffer, body + HoldWithdrawalDecoder.transferIdEncodingOffset(), money.transferId);
-        answer(core.holdWithdrawal(money), money.accountId, money.transferId);
+        answerHold(core.holdWithdrawal(money));
     }
 
     private void onCompleteWithdrawal(final CommandDecoder command, final DirectBuffer buffer, final int body)
@@ -157,7 +196,11 @@ final class AccountIngress
         completion.isSettleKnown = isKnownFlag(completeWithdrawal.settleRaw());
         AsciiFields.get(
             buffer, body + CompleteWithdrawalDecoder.transferIdEncodingOffset(), completion.transferId);
-        answer(core.completeWithdrawal(completion), completion.accountId, completion.transferId);
+        final CommandOutcome outcome = core.completeWithdrawal(completion);
+        events.endCommand();
+        replies.moneyResult(
+            outcome, completion.accountId, completion.transferId, outcome.available(), outcome.held(),
+            OrderStatus.NULL_VAL, core.nowNs());
     }
 
     private void onAdjustBalance(final CommandDecoder command, final DirectBuffer buffer, final int body)
@@ -169,7 +212,7 @@ final class AccountIngress
         money.requestTimeNs = adjustBalance.requestTimeNs();
         AsciiFields.get(buffer, body + AdjustBalanceDecoder.transferIdEncodingOffset(), money.transferId);
         AsciiFields.get(buffer, body + AdjustBalanceDecoder.noteEncodingOffset(), money.note);
-        answer(core.adjustBalance(money), money.accountId, money.transferId);
+        answerMoney(core.adjustBalance(money));
     }
 
     private void onUpdateAccount(final CommandDecoder command, final DirectBuffer buffer, final int body)
@@ -183,7 +226,7 @@ final class AccountIngress
         accountUpdate.hasFeeGroup = UpdateAccountDecoder.feeGroupIdNullValue() != accountUpdate.feeGroupId;
         accountUpdate.isCancelOrders = isTrue(updateAccount.cancelOrdersRaw());
         accountUpdate.isCancelOrdersKnown = isKnownFlag(updateAccount.cancelOrdersRaw());
-        answer(core.updateAccount(accountUpdate), accountUpdate.accountId, null);
+        answer(core.updateAccount(accountUpdate), accountUpdate.accountId);
     }
 
     private static boolean isTrue(final int rawFlag)

@@ -2,7 +2,6 @@ package io.lockstep.service;
 
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.CommandAttributedEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -29,16 +28,13 @@ final class Attribution
      *
      * @param decoder     of the attribution, then of the command in it.
      * @param buffer      with the message.
-     * @param offset      of the attribution's header.
-     * @param length      of the whole message.
      * @return NONE when the command can be decoded and a name asks for it, else the reason why not.
      */
-    RejectCode wrap(final CommandDecoder decoder, final DirectBuffer buffer, final int offset, final int length)
+    RejectCode wrap(final CommandDecoder decoder, final DirectBuffer buffer)
     {
         source = buffer;
-        body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        final int commandOffset = body + decoder.blockLength();
-        final RejectCode code = decoder.wrap(buffer, commandOffset, offset + length - commandOffset);
+        body = decoder.body();
+        final RejectCode code = decoder.unwrap(buffer);
         command.templateId = decoder.templateId();
         return isName(buffer, body + AttributedCommandDecoder.requestedByEncodingOffset()) ? code :
             RejectCode.MALFORMED_MESSAGE;

@@ -13,4 +13,6 @@ final class CommandContext
     int templateId;
     /** Position of the log after it. */
     long logPosition;
+    /** Its result, collected from the answer. */
+    final Verdict verdict = new Verdict();
 }

@@ -19,6 +19,8 @@ final class CommandDecoder
     private int templateId;
     private int blockLength;
     private int version;
+    private int body;
+    private int limit;
     private long correlationId;
     private long accountId;
 
@@ -60,18 +62,25 @@ final class CommandDecoder
             return RejectCode.MALFORMED_MESSAGE;
         }
         kind = known;
+        body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        limit = offset + length;
         if (CommandKind.NO_ACCOUNT != known.accountIdOffset)
         {
-            accountId = buffer.getLong(
-                offset + MessageHeaderDecoder.ENCODED_LENGTH + known.accountIdOffset, ByteOrder.LITTLE_ENDIAN);
+            accountId = buffer.getLong(body + known.accountIdOffset, ByteOrder.LITTLE_ENDIAN);
         }
         return RejectCode.NONE;
+    }
+
+    /** Moves on from an envelope to the command in it. */
+    RejectCode unwrap(final DirectBuffer buffer)
+    {
+        return wrap(buffer, body + blockLength, limit - body - blockLength);
     }
 
     /** Whether another command may follow, and there is room for one. */
     private boolean isFollowed(final CommandKind known, final int bodyLength)
     {
-        return CommandKind.ATTRIBUTED_COMMAND == known && bodyLength > blockLength;
+        return known.isEnvelope() && bodyLength > blockLength;
     }
 
     /** Valid only after {@link #wrap} returned NONE. */
@@ -84,6 +93,12 @@ final class CommandDecoder
     int templateId()
     {
         return templateId;
+    }
+
+    /** Offset of the command's block. Valid only after {@link #wrap} returned NONE. */
+    int body()
+    {
+        return body;
     }
 
     int blockLength()

@@ -17,6 +17,7 @@ import io.lockstep.sbe.client.GenesisAtLevelDecoder;
 import io.lockstep.sbe.client.GenesisDecoder;
 import io.lockstep.sbe.client.HaltTradingDecoder;
 import io.lockstep.sbe.client.HoldWithdrawalDecoder;
+import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.sbe.client.MassCancelDecoder;
 import io.lockstep.sbe.client.MoveOrderDecoder;
 import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
@@ -25,6 +26,7 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
+import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
@@ -107,6 +109,11 @@ enum CommandKind
     /** With another command in it, whose rights its sender needs. */
     ATTRIBUTED_COMMAND(CommandKind.LEVEL_4, AttributedCommandDecoder.TEMPLATE_ID, AttributedCommandDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT),
+    /** With another command in it, whose rights its sender needs besides. */
+    IDEMPOTENT_COMMAND(CommandKind.LEVEL_5, IdempotentCommandDecoder.TEMPLATE_ID, IdempotentCommandDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.CASHIER, Role.ADMIN),
+    REJECT_REQUEST(CommandKind.LEVEL_5, RejectRequestDecoder.TEMPLATE_ID, RejectRequestDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.GATEWAY),
     STATE_HASH_REQUEST(StateHashRequestDecoder.TEMPLATE_ID, StateHashRequestDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
     SETTLEMENT_ACK(SettlementAckDecoder.TEMPLATE_ID, SettlementAckDecoder.BLOCK_LENGTH,
@@ -121,6 +128,8 @@ enum CommandKind
     static final int LEVEL_3 = 3;
     /** Added since the release of level 3. */
     static final int LEVEL_4 = 4;
+    /** Added since the release of level 4. */
+    static final int LEVEL_5 = 5;
 
     private static final CommandKind[] BY_TEMPLATE_ID = new CommandKind[1 << Byte.SIZE];
 
@@ -169,6 +178,12 @@ enum CommandKind
     static CommandKind of(final int templateId)
     {
         return templateId < BY_TEMPLATE_ID.length ? BY_TEMPLATE_ID[templateId] : null;
+    }
+
+    /** Whether another command follows it in the same message. */
+    boolean isEnvelope()
+    {
+        return ATTRIBUTED_COMMAND == this || IDEMPOTENT_COMMAND == this;
     }
 
     /** Whether a principal may send it. The account id is ignored for commands without one. */

@@ -19,6 +19,12 @@ final class ConnectedSession
         this.principal = principal;
     }
 
+    /** The cluster's id of the session, which is the same on every node. */
+    long id()
+    {
+        return null == clientSession ? 0 : clientSession.id();
+    }
+
     ClientSession clientSession()
     {
         return clientSession;

@@ -30,6 +30,7 @@ public final class ExchangeClusteredService implements ClusteredService
     private final ConnectedSessions sessions = new ConnectedSessions();
     private final EventPublisher events;
     private final ExchangeStateMachine core;
+    private final Verdicts verdicts = new Verdicts();
     private final LogLookahead lookahead;
     private final IngressAdapter ingress;
     private final Egress egress;
@@ -79,7 +80,7 @@ public final class ExchangeClusteredService implements ClusteredService
             between.apply(new EventFanOut(new EventEncoder(command, events, status), reports)));
         lookahead = new LogLookahead(core.lookahead());
         ingress = new IngressAdapter(
-            command, core, events, reports, new ResultPublisher(command, events, egress));
+            command, core, events, reports, new ResultPublisher(command, events, egress), verdicts);
     }
 
     @Override
@@ -92,7 +93,7 @@ public final class ExchangeClusteredService implements ClusteredService
             cluster.forEachClientSession(sessions::open);
             if (null != snapshotImage)
             {
-                new SnapshotLoader(core, events).load(snapshotImage, cluster.idleStrategy());
+                new SnapshotLoader(core, events, verdicts).load(snapshotImage, cluster.idleStrategy());
                 status.onSnapshot(events.eventPosition());
             }
             recording = recordings.open(cluster, events.eventPosition());
@@ -239,7 +240,7 @@ public final class ExchangeClusteredService implements ClusteredService
         try
         {
             recording.awaitRecorded(events.eventPosition());
-            new SnapshotTaker(sink).take(core, events);
+            new SnapshotTaker(sink).take(core, events, verdicts);
             status.onSnapshot(events.eventPosition());
         }
         catch (final SnapshotFailure ex)

@@ -105,6 +105,16 @@ final class ExecutionReportPublisher implements ExchangeEvents
         commander = isAnsweredByReports(command.templateId) ? command.session : null;
     }
 
+    /** Adds the orders that the command has placed or changed to its verdict. */
+    void describeOrders(final Verdict verdict)
+    {
+        if (NO_ORDER != commandOrderId && isAnsweredByReports(command.templateId))
+        {
+            verdict.value = commandOrderId;
+            verdict.orderCount = NO_ORDER == lastCommandOrderId ? 1 : (int)(lastCommandOrderId - commandOrderId) + 1;
+        }
+    }
+
     private boolean isOfCommand(final long orderId)
     {
         return orderId == commandOrderId || (orderId > commandOrderId && orderId <= lastCommandOrderId);

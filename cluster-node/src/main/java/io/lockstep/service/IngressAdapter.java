@@ -38,6 +38,7 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
+import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
@@ -45,7 +46,6 @@ import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -76,25 +76,29 @@ final class IngressAdapter
     private final OrderMessages messages = new OrderMessages();
     private final AccountIngress accounts;
     private final Attribution attribution;
+    private final Deduplicator deduplicator;
     private final CommandContext command;
     private final ExchangeStateMachine core;
     private final EventPublisher events;
     private final ExecutionReportPublisher reports;
     private final ResultPublisher replies;
+    private boolean isAttributed;
 
     IngressAdapter(
         final CommandContext command,
         final ExchangeStateMachine core,
         final EventPublisher events,
         final ExecutionReportPublisher reports,
-        final ResultPublisher replies)
+        final ResultPublisher replies,
+        final Verdicts verdicts)
     {
         this.command = command;
         this.core = core;
         this.events = events;
         this.reports = reports;
         this.replies = replies;
-        this.accounts = new AccountIngress(core, events, replies);
+        this.deduplicator = new Deduplicator(command, core, events, replies, verdicts);
+        this.accounts = new AccountIngress(core, events, replies, deduplicator);
         this.attribution = new Attribution(command, events);
     }
 
@@ -106,66 +110,81 @@ final class IngressAdapter
         final int offset,
         final int length)
     {
-        final RejectCode code = decoder.wrap(buffer, offset, length);
+        final RejectCode decoded = decoder.wrap(buffer, offset, length);
         command.session = session;
         command.templateId = decoder.templateId();
         command.correlationId = decoder.correlationId();
         command.logPosition = logPosition;
+        final RejectCode code = admit(decoded, buffer);
         if (RejectCode.NONE != code)
         {
             refuse(code);
+            return;
         }
-        else if (decoder.kind().featureLevel > core.featureLevel())
+        advanceTime(timestampNs);
+        reports.beginAnswer();
+        switch (deduplicator.identify(decoder, buffer))
         {
-            // Nodes of an older release answer the same, and change nothing either.
-            refuse(RejectCode.UNKNOWN_MESSAGE);
+            case FIRST -> apply(buffer);
+            case APPLIED_MONEY -> dispatch(buffer, decoder.body());
+            default -> deduplicator.answerCopy(decoder, buffer);
         }
-        else if (decoder.kind().isAllowed(session.principal(), decoder.accountId()))
-        {
-            advanceTime(timestampNs);
-            reports.beginAnswer();
-            dispatch(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
-            endCommand();
-        }
-        else if (CommandKind.ATTRIBUTED_COMMAND == decoder.kind())
-        {
-            onAttributed(timestampNs, buffer, offset, length);
-        }
-        else
-        {
-            refuse(RejectCode.UNAUTHORISED);
-        }
+        endCommand();
     }
 
-    /**
-     * Nobody may send an attribution by itself. What its sender may do is decided for the command in it. Genesis is the
-     * first event all the same: before it the feature level is 0.
-     */
-    private void onAttributed(
-        final long timestampNs, final DirectBuffer buffer, final int offset, final int length)
+    /** Opens the envelopes, and checks the feature level and the sender's rights for the command in them. */
+    private RejectCode admit(final RejectCode decoded, final DirectBuffer buffer)
     {
-        final int body = offset + 2 * MessageHeaderDecoder.ENCODED_LENGTH + decoder.blockLength();
-        final RejectCode code = attribution.wrap(decoder, buffer, offset, length);
+        final Principal principal = command.session.principal();
+        final IdempotencyKey key = deduplicator.idempotencyKey().clear();
+        RejectCode code = checkLevel(decoded);
+        if (RejectCode.NONE == code && CommandKind.IDEMPOTENT_COMMAND == decoder.kind())
+        {
+            if (!decoder.kind().isAllowed(principal, decoder.accountId()))
+            {
+                return RejectCode.UNAUTHORISED;
+            }
+            code = checkLevel(key.wrapEnvelope(decoder, buffer));
+            command.templateId = decoder.templateId();
+        }
+        isAttributed = RejectCode.NONE == code && CommandKind.ATTRIBUTED_COMMAND == decoder.kind();
+        if (isAttributed)
+        {
+            code = checkLevel(attribution.wrap(decoder, buffer));
+        }
         if (RejectCode.NONE != code)
         {
-            refuse(code);
+            return code;
         }
-        else if (decoder.kind().featureLevel > core.featureLevel())
+        if (decoder.kind().isEnvelope() || !decoder.kind().isAllowed(principal, decoder.accountId()))
         {
-            refuse(RejectCode.UNKNOWN_MESSAGE);
+            return RejectCode.UNAUTHORISED;
         }
-        else if (!decoder.kind().isAllowed(command.session.principal(), decoder.accountId()))
+        if (CommandKind.REJECT_REQUEST == decoder.kind())
         {
-            refuse(RejectCode.UNAUTHORISED);
+            return isAttributed || key.isPresent ? RejectCode.MALFORMED_MESSAGE : key.wrapReject(decoder, buffer);
         }
-        else
+        return RejectCode.NONE;
+    }
+
+    /** Nodes of an older release answer a later command the same way, and change nothing either. */
+    private RejectCode checkLevel(final RejectCode decoded)
+    {
+        return RejectCode.NONE == decoded && decoder.kind().featureLevel > core.featureLevel() ?
+            RejectCode.UNKNOWN_MESSAGE : decoded;
+    }
+
+    /** Genesis is the first event even if it is attributed: before it the feature level is 0. */
+    private void apply(final DirectBuffer buffer)
+    {
+        if (isAttributed)
         {
-            advanceTime(timestampNs);
-            reports.beginAnswer();
             attribution.record(decoder.accountId());
-            dispatch(buffer, body);
-            endCommand();
         }
+        messages.isIdFreedByClose(deduplicator.idempotencyKey().isIdFreedByClose);
+        dispatch(buffer, decoder.body());
+        reports.describeOrders(command.verdict);
+        deduplicator.remember();
     }
 
     /** Applies the time. The events that it causes come first in the command's group and answer no client. */
@@ -175,6 +194,7 @@ final class IngressAdapter
         events.beginCommand(nowNs);
         reports.beginCommand(nowNs);
         core.advanceTime(timestampNs);
+        deduplicator.expire(nowNs);
     }
 
     private void endCommand()
@@ -293,15 +313,24 @@ final class IngressAdapter
                 onStateHashRequest();
                 break;
 
+            case RejectRequestDecoder.TEMPLATE_ID:
+                deduplicator.onRejectRequest();
+                break;
+
             case SettlementAckDecoder.TEMPLATE_ID:
-                settlementAck.wrap(buffer, body, decoder.blockLength(), decoder.version());
-                events.acknowledge(settlementAck.eventSeq(), settlementAck.position());
+                onSettlementAck(buffer, body);
                 break;
 
             default:
                 accounts.dispatch(decoder, buffer, body);
                 break;
         }
+    }
+
+    private void onSettlementAck(final DirectBuffer buffer, final int body)
+    {
+        settlementAck.wrap(buffer, body, decoder.blockLength(), decoder.version());
+        events.acknowledge(settlementAck.eventSeq(), settlementAck.position());
     }
 
     private void onGenesisOrLevel(final DirectBuffer buffer, final int body)
@@ -379,10 +408,7 @@ final class IngressAdapter
         }
         else if (outcome.isDuplicate())
         {
-            for (int last = outcome.orderStateCount() - 1, i = 0; i <= last; i++)
-            {
-                replies.orderStatus(outcome.orderState(i), true, i == last, core);
-            }
+            replies.duplicateOrders(outcome, core);
         }
     }
 

@@ -90,7 +90,7 @@ final class LogLookahead
             }
             if (isCommand(buffer, at, length))
             {
-                tell(buffer, at + MESSAGE_OFFSET + MessageHeaderDecoder.ENCODED_LENGTH);
+                tell(buffer, decoder.body());
             }
             at += BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT);
         }
@@ -116,7 +116,8 @@ final class LogLookahead
         return frameLength >= MESSAGE_OFFSET && SessionMessageHeaderDecoder.TEMPLATE_ID == buffer.getShort(
             offset + DataHeaderFlyweight.HEADER_LENGTH + MessageHeaderDecoder.templateIdEncodingOffset(),
             LITTLE_ENDIAN) &&
-            RejectCode.NONE == decoder.wrap(buffer, offset + MESSAGE_OFFSET, frameLength - MESSAGE_OFFSET);
+            RejectCode.NONE == decoder.wrap(buffer, offset + MESSAGE_OFFSET, frameLength - MESSAGE_OFFSET) &&
+            (CommandKind.IDEMPOTENT_COMMAND != decoder.kind() || RejectCode.NONE == decoder.unwrap(buffer));
     }
 
     private void tell(final DirectBuffer buffer, final int body)

@@ -55,6 +55,19 @@ final class OrderMessages
     private final PlaceTrailingStop placeTrailingStop = new PlaceTrailingStop();
     private final ListReference cancelList = new ListReference();
 
+    /** Sets the rule for the client order ids of the next commands. */
+    void isIdFreedByClose(final boolean isFreed)
+    {
+        place.isIdFreedByClose = isFreed;
+        replace.replacement.isIdFreedByClose = isFreed;
+        amend.isIdFreedByClose = isFreed;
+        placeTrailingStop.order.isIdFreedByClose = isFreed;
+        for (final PlaceOrder order : placeList.orders)
+        {
+            order.isIdFreedByClose = isFreed;
+        }
+    }
+
     PlaceOrder newOrder(final CommandDecoder header, final DirectBuffer buffer, final int body)
     {
         newOrder.wrap(buffer, body, header.blockLength(), header.version());

@@ -12,6 +12,7 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
+import io.lockstep.sbe.client.CopyReportEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
 import io.lockstep.sbe.client.StateHashReportEncoder;
 import io.lockstep.sbe.common.AccountStatus;
@@ -39,6 +40,7 @@ final class ResultPublisher
 
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final CommandResultEncoder commandResult = new CommandResultEncoder();
+    private final CopyReportEncoder copyReport = new CopyReportEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder();
     private final BalanceReportEncoder balanceReport = new BalanceReportEncoder();
     private final StateHashReportEncoder stateHashReport = new StateHashReportEncoder();
@@ -61,11 +63,12 @@ final class ResultPublisher
         eventPublisher.countRefusal(code);
         if (egress.isSending())
         {
-            encodeResult(code, accountId, Quantities.NULL_VALUE, clusterTimeNs, NO_REQUEST_ID);
+            encodeResult(code, accountId, clusterTimeNs, NO_REQUEST_ID);
             sendResult();
         }
     }
 
+    /** Answers with an outcome, which becomes the command's verdict. */
     void result(
         final CommandOutcome outcome,
         final long accountId,
@@ -73,38 +76,106 @@ final class ResultPublisher
         final RequestId requestId,
         final long clusterTimeNs)
     {
+        final Verdict verdict = decide(outcome, orderId);
+        if (egress.isSending())
+        {
+            encodeVerdict(verdict, accountId, clusterTimeNs, requestId).orderId(verdict.value);
+            sendResult();
+        }
+    }
+
+    /** Answers with the outcome of a money command. The status is that of a held withdrawal, or NULL_VAL. */
+    void moneyResult(
+        final CommandOutcome outcome,
+        final long accountId,
+        final RequestId transferId,
+        final long available,
+        final long held,
+        final OrderStatus withdrawalStatus,
+        final long clusterTimeNs)
+    {
+        final Verdict verdict = decide(outcome, available);
+        if (egress.isSending())
+        {
+            encodeVerdict(verdict, accountId, clusterTimeNs, transferId)
+                .available(available).held(held).orderStatus(withdrawalStatus);
+            sendResult();
+        }
+    }
+
+    private Verdict decide(final CommandOutcome outcome, final long value)
+    {
         eventPublisher.countRefusal(outcome.code());
-        if (!egress.isSending())
+        final Verdict verdict = command.verdict;
+        verdict.code = outcome.code();
+        verdict.isDuplicate = outcome.isDuplicate();
+        verdict.affectedOrders = outcome.affectedOrders();
+        verdict.value = outcome.hasOrderState() ? outcome.orderState().orderId() : value;
+        verdict.orderStatus = outcome.hasOrderState() ? outcome.orderState().status() : null;
+        return verdict;
+    }
+
+    /** Answers a command that repeats an earlier one with the present state of its orders. */
+    void duplicateOrders(final CommandOutcome outcome, final ExchangeStateMachine core)
+    {
+        final Verdict verdict = command.verdict;
+        verdict.isDuplicate = true;
+        verdict.value = outcome.orderState().orderId();
+        verdict.orderCount = outcome.orderStateCount();
+        for (int last = outcome.orderStateCount() - 1, i = 0; i <= last; i++)
         {
-            return;
+            orderStatus(outcome.orderState(i), true, i == last, core);
         }
-        encodeResult(outcome.code(), accountId, orderId, clusterTimeNs, null == requestId ? NO_REQUEST_ID : requestId);
-        commandResult
-            .available(outcome.available())
-            .held(outcome.held())
-            .affectedOrders(outcome.affectedOrders())
-            .duplicate(outcome.isDuplicate() ? Bool.TRUE : Bool.FALSE);
-        if (outcome.hasOrderState())
+    }
+
+    /** Says that the command is a copy. Its answer must follow. */
+    void copy(final Verdict first)
+    {
+        if (egress.isSending())
         {
-            commandResult
-                .orderId(outcome.orderState().orderId())
-                .orderStatus(OrderStatus.get((short)outcome.orderState().status().code()));
+            copyReport.wrapAndApplyHeader(buffer, 0, messageHeader)
+                .correlationId(command.correlationId)
+                .firstCorrelationId(first.correlationId)
+                .firstEventSeq(first.eventSeq)
+                .firstClusterTimeNs(first.clusterTimeNs)
+                .firstDuplicate(first.isDuplicate ? Bool.TRUE : Bool.FALSE);
+            egress.send(command.session, buffer, MessageHeaderEncoder.ENCODED_LENGTH + CopyReportEncoder.BLOCK_LENGTH);
         }
-        sendResult();
+    }
+
+    /** Answers a copy with the result of the first. */
+    void firstResult(final Verdict first, final boolean isMoney, final long accountId, final RequestId requestId)
+    {
+        if (egress.isSending())
+        {
+            encodeVerdict(first, accountId, first.clusterTimeNs, requestId)
+                .eventSeq(first.eventSeq)
+                .orderId(isMoney ? Quantities.NULL_VALUE : first.value)
+                .available(isMoney ? first.value : Quantities.NULL_VALUE)
+                .duplicate(Bool.TRUE);
+            sendResult();
+        }
+    }
+
+    private CommandResultEncoder encodeVerdict(
+        final Verdict verdict, final long accountId, final long clusterTimeNs, final RequestId requestId)
+    {
+        encodeResult(verdict.code, accountId, clusterTimeNs, null == requestId ? NO_REQUEST_ID : requestId);
+        return commandResult
+            .affectedOrders(verdict.affectedOrders)
+            .duplicate(verdict.isDuplicate ? Bool.TRUE : Bool.FALSE)
+            .orderStatus(null == verdict.orderStatus ?
+                OrderStatus.NULL_VAL : OrderStatus.get((short)verdict.orderStatus.code()));
     }
 
     private void encodeResult(
-        final RejectCode code,
-        final long accountId,
-        final long orderId,
-        final long clusterTimeNs,
-        final RequestId requestId)
+        final RejectCode code, final long accountId, final long clusterTimeNs, final RequestId requestId)
     {
         commandResult.wrapAndApplyHeader(buffer, 0, messageHeader)
             .correlationId(command.correlationId)
             .eventSeq(eventPublisher.eventSeq())
             .accountId(accountId)
-            .orderId(orderId)
+            .orderId(Quantities.NULL_VALUE)
             .clusterTimeNs(clusterTimeNs)
             .available(CommandResultEncoder.availableNullValue())
             .held(CommandResultEncoder.heldNullValue())

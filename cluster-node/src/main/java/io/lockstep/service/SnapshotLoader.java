@@ -42,8 +42,12 @@ import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRecordDecoder;
+import io.lockstep.sbe.snapshot.VerdictLogRecordDecoder;
+import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
+
+import java.util.List;
 
 /**
  * Reads a snapshot into a new core. It throws unless the snapshot is complete, its state hash is right, and its event
@@ -70,16 +74,22 @@ final class SnapshotLoader implements FragmentHandler
     private final OrderRateRecordDecoder orderRateRecord = new OrderRateRecordDecoder();
     private final TrailingStopRecordDecoder trailingStopRecord = new TrailingStopRecordDecoder();
     private final PendingOrderRecordDecoder pendingOrderRecord = new PendingOrderRecordDecoder();
+    private final VerdictRecordDecoder verdictRecord = new VerdictRecordDecoder();
+    private final VerdictLogRecordDecoder verdictLogRecord = new VerdictLogRecordDecoder();
     private final SnapshotEndDecoder snapshotEnd = new SnapshotEndDecoder();
     private final RequestId requestId = new RequestId();
     private final StateRestore restore;
     private final EventPublisher events;
+    private final Verdict verdict = new Verdict();
+    private final List<VerdictLog> verdictLogs;
+    private int restoredLogCount;
     private long recordCount;
     private boolean hasBegun;
     private boolean hasEnded;
 
-    SnapshotLoader(final ExchangeStateMachine core, final EventPublisher events)
+    SnapshotLoader(final ExchangeStateMachine core, final EventPublisher events, final Verdicts verdicts)
     {
+        this.verdictLogs = verdicts.logs();
         this.restore = core.restore();
         this.events = events;
     }
@@ -131,23 +141,11 @@ final class SnapshotLoader implements FragmentHandler
                 break;
 
             case AccountRecordDecoder.TEMPLATE_ID:
-                accountRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
-                restore.account(
-                    accountRecord.accountId(),
-                    accountRecord.feeGroupId(),
-                    AccountStatus.of(accountRecord.accountStatusRaw()),
-                    accountRecord.accountSeq(),
-                    accountRecord.forgottenRequestTimeNs());
+                onAccount(buffer, body);
                 break;
 
             case BalanceRecordDecoder.TEMPLATE_ID:
-                balanceRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
-                restore.balance(
-                    balanceRecord.accountId(),
-                    balanceRecord.assetId(),
-                    balanceRecord.available(),
-                    balanceRecord.held(),
-                    balanceRecord.version());
+                onBalance(buffer, body);
                 break;
 
             case OrderRecordDecoder.TEMPLATE_ID:
@@ -185,6 +183,11 @@ final class SnapshotLoader implements FragmentHandler
             case TrailingStopRecordDecoder.TEMPLATE_ID:
             case PendingOrderRecordDecoder.TEMPLATE_ID:
                 onBeforeOrder(buffer, body);
+                break;
+
+            case VerdictRecordDecoder.TEMPLATE_ID:
+            case VerdictLogRecordDecoder.TEMPLATE_ID:
+                onVerdict(buffer, body);
                 break;
 
             case SnapshotEndDecoder.TEMPLATE_ID:
@@ -273,6 +276,28 @@ final class SnapshotLoader implements FragmentHandler
             instrumentRecord.instrumentId(),
             instrumentRecord.ownMakerFeePpm(),
             instrumentRecord.ownTakerFeePpm());
+    }
+
+    private void onAccount(final DirectBuffer buffer, final int body)
+    {
+        accountRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.account(
+            accountRecord.accountId(),
+            accountRecord.feeGroupId(),
+            AccountStatus.of(accountRecord.accountStatusRaw()),
+            accountRecord.accountSeq(),
+            accountRecord.forgottenRequestTimeNs());
+    }
+
+    private void onBalance(final DirectBuffer buffer, final int body)
+    {
+        balanceRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.balance(
+            balanceRecord.accountId(),
+            balanceRecord.assetId(),
+            balanceRecord.available(),
+            balanceRecord.held(),
+            balanceRecord.version());
     }
 
     private void onOrder(final DirectBuffer buffer, final int body)
@@ -405,6 +430,33 @@ final class SnapshotLoader implements FragmentHandler
         restore.trailingStop(
             trailingStopRecord.trailingDelta(), Bool.TRUE == trailingStopRecord.following(),
             trailingStopRecord.bestTicks());
+    }
+
+    private void onVerdict(final DirectBuffer buffer, final int body)
+    {
+        Invariants.require(restoredLogCount < verdictLogs.size(), "snapshot has no verdicts after its last log");
+        final VerdictLog log = verdictLogs.get(restoredLogCount);
+        if (VerdictLogRecordDecoder.TEMPLATE_ID == messageHeader.templateId())
+        {
+            verdictLogRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+            log.restoreEvicted(verdictLogRecord.evictedRequestTimeNs(), verdictLogRecord.evictedClusterTimeNs());
+            Invariants.require(log.checksum() == verdictLogRecord.checksum(), "verdicts are as they were saved");
+            restoredLogCount++;
+            return;
+        }
+        verdictRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        verdict.key = verdictRecord.key();
+        verdict.digest = verdictRecord.digest();
+        verdict.accountId = verdictRecord.accountId();
+        verdict.requestTimeNs = verdictRecord.requestTimeNs();
+        verdict.clusterTimeNs = verdictRecord.clusterTimeNs();
+        verdict.eventSeq = verdictRecord.eventSeq();
+        verdict.correlationId = verdictRecord.correlationId();
+        verdict.value = verdictRecord.value();
+        verdict.unpackResult(verdictRecord.result());
+        Invariants.require(
+            null != verdict.code && verdict.packResult() == verdictRecord.result(), "a verdict has known codes");
+        log.add(verdict);
     }
 
     private void onEnd(final DirectBuffer buffer, final int body)

@@ -41,6 +41,8 @@ import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.sbe.snapshot.SnapshotEndEncoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRecordEncoder;
+import io.lockstep.sbe.snapshot.VerdictLogRecordEncoder;
+import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -68,6 +70,8 @@ final class SnapshotTaker implements StateVisitor
     private final OrderRateRecordEncoder orderRateRecord = new OrderRateRecordEncoder();
     private final TrailingStopRecordEncoder trailingStopRecord = new TrailingStopRecordEncoder();
     private final PendingOrderRecordEncoder pendingOrderRecord = new PendingOrderRecordEncoder();
+    private final VerdictRecordEncoder verdictRecord = new VerdictRecordEncoder();
+    private final VerdictLogRecordEncoder verdictLogRecord = new VerdictLogRecordEncoder();
     private final SnapshotEndEncoder snapshotEnd = new SnapshotEndEncoder();
     private final BufferClaim claim = new BufferClaim();
     private final SnapshotSink sink;
@@ -78,7 +82,7 @@ final class SnapshotTaker implements StateVisitor
         this.sink = sink;
     }
 
-    void take(final ExchangeStateMachine core, final EventPublisher events)
+    void take(final ExchangeStateMachine core, final EventPublisher events, final Verdicts verdicts)
     {
         claim(SnapshotBeginEncoder.BLOCK_LENGTH);
         snapshotBegin.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
@@ -108,12 +112,43 @@ final class SnapshotTaker implements StateVisitor
             claim.commit();
         }
         core.visit(this);
+        if (core.featureLevel() >= Verdicts.FEATURE_LEVEL)
+        {
+            verdicts.logs().forEach(this::take);
+        }
 
         final long writtenCount = recordCount;
         claim(SnapshotEndEncoder.BLOCK_LENGTH);
         snapshotEnd.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .recordCount(writtenCount)
             .stateHash(core.stateHash());
+        claim.commit();
+    }
+
+    private void take(final VerdictLog log)
+    {
+        final Verdict verdict = new Verdict();
+        for (int place = 0; place < log.size(); place++)
+        {
+            log.read(place, verdict);
+            claim(VerdictRecordEncoder.BLOCK_LENGTH);
+            verdictRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .key(verdict.key)
+                .digest(verdict.digest)
+                .accountId(verdict.accountId)
+                .requestTimeNs(verdict.requestTimeNs)
+                .clusterTimeNs(verdict.clusterTimeNs)
+                .eventSeq(verdict.eventSeq)
+                .correlationId(verdict.correlationId)
+                .value(verdict.value)
+                .result(verdict.packResult());
+            claim.commit();
+        }
+        claim(VerdictLogRecordEncoder.BLOCK_LENGTH);
+        verdictLogRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .evictedRequestTimeNs(log.evictedRequestTimeNs())
+            .evictedClusterTimeNs(log.evictedClusterTimeNs())
+            .checksum(log.checksum());
         claim.commit();
     }
 

@@ -72,6 +72,7 @@ final class CommandWire implements CommandTarget<Integer>
 
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    int featureLevel = FeatureLevel.LATEST;
     private long correlationId;
     /** From the time of the commands to that of whoever gets them. */
     long shiftNs;
@@ -126,7 +127,7 @@ final class CommandWire implements CommandTarget<Integer>
     {
         new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).chainId(chainId)
-            .featureLevel(FeatureLevel.LATEST);
+            .featureLevel(featureLevel);
         return BODY + GenesisAtLevelEncoder.BLOCK_LENGTH;
     }
 

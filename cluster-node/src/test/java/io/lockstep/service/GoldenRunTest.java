@@ -2,8 +2,9 @@ package io.lockstep.service;
 
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -16,13 +17,18 @@ class GoldenRunTest
 {
     private static final int COMMANDS = 5_000;
 
-    @Test
-    void shouldComeToTheSameStateAndEventsEverywhere()
+    /** The row of a released feature level stays as it is while the workload does. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "4 | events 9632, chain 86ae47da60c40e0a, state 6efa2762cdf49489",
+        "5 | events 9092, chain 1c1b3efee201a65, state c73f0c96ae27a11f"})
+    void shouldComeToTheSameStateAndEventsEverywhere(final int featureLevel, final String expected)
     {
         final ConnectedSession session =
             new ConnectedSession(null, Principal.of("all", "GATEWAY,CASHIER,ADMIN,BRIDGE", ""));
         final Replica replica = new Replica(session);
         final CommandWire wire = new CommandWire();
+        wire.featureLevel = featureLevel;
         long logPosition = 0;
         for (final Command command : OracleRun.commands(1, COMMANDS))
         {
@@ -34,7 +40,7 @@ class GoldenRunTest
                 command.timestampNs()));
         }
         final ServiceFixture service = replica.service();
-        assertEquals("events 9632, chain 86ae47da60c40e0a, state 6efa2762cdf49489",
+        assertEquals(expected,
             "events " + service.events.eventSeq() + ", chain " + Long.toHexString(service.events.chainHash()) +
                 ", state " + Long.toHexString(service.core.stateHash()));
     }

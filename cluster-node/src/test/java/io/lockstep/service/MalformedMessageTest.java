@@ -8,9 +8,12 @@ import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceQueryEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.GenesisEncoder;
+import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
@@ -52,7 +55,7 @@ class MalformedMessageTest
     private static final int ENOUGH_FOR_SOME_STATE = 150;
     private static final Set<Integer> REPLIES = Set.of(
         ExecutionReportDecoder.TEMPLATE_ID, CommandResultDecoder.TEMPLATE_ID, BalanceReportDecoder.TEMPLATE_ID,
-        StateHashReportDecoder.TEMPLATE_ID);
+        StateHashReportDecoder.TEMPLATE_ID, CopyReportDecoder.TEMPLATE_ID);
     private static final Set<RejectCode> OF_THE_FRAME =
         EnumSet.of(RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE);
 
@@ -109,6 +112,16 @@ class MalformedMessageTest
             .correlationId(1).requestedBy("alice").reason("");
         System.arraycopy(level, 0, attributed, attribution, level.length);
         messages.put(AttributedCommandEncoder.TEMPLATE_ID, attributed);
+        final int envelope = HEADER + IdempotentCommandEncoder.BLOCK_LENGTH;
+        final byte[] keyed = new byte[envelope + level.length];
+        new IdempotentCommandEncoder().wrapAndApplyHeader(new UnsafeBuffer(keyed), 0, new MessageHeaderEncoder())
+            .correlationId(1).keyHigh(1).keyLow(2);
+        System.arraycopy(level, 0, keyed, envelope, level.length);
+        messages.put(IdempotentCommandEncoder.TEMPLATE_ID, keyed);
+        final byte[] reject = new byte[HEADER + RejectRequestEncoder.BLOCK_LENGTH];
+        new RejectRequestEncoder().wrapAndApplyHeader(new UnsafeBuffer(reject), 0, new MessageHeaderEncoder())
+            .correlationId(1).keyHigh(1).keyLow(2).code(RejectCode.UNKNOWN_ORDER);
+        messages.put(RejectRequestEncoder.TEMPLATE_ID, reject);
         final byte[] query = new byte[HEADER + BalanceQueryEncoder.BLOCK_LENGTH];
         new BalanceQueryEncoder().wrapAndApplyHeader(new UnsafeBuffer(query), 0, new MessageHeaderEncoder())
             .correlationId(1).accountId(100);

@@ -76,7 +76,7 @@ class ReleasedDataTest
     @Test
     void shouldGoOnFromTheSnapshot()
     {
-        final SnapshotLoader loader = new SnapshotLoader(service.core, service.events);
+        final SnapshotLoader loader = new SnapshotLoader(service.core, service.events, service.verdicts);
         for (final ReleasedNode.Frame frame : released.snapshot())
         {
             final UnsafeBuffer message = frame.message();
@@ -185,7 +185,7 @@ class ReleasedDataTest
             final UnsafeBuffer frame = new UnsafeBuffer(new byte[EventStream.FRAME_HEADER_LENGTH + length]);
             claim.wrap(frame, 0, frame.capacity());
             snapshot.add(new UnsafeBuffer(frame, EventStream.FRAME_HEADER_LENGTH, length));
-        }).take(service.core, service.events);
+        }).take(service.core, service.events, service.verdicts);
     }
 
     private static ClientSession session(final long id, final byte[] encodedPrincipal)

@@ -114,7 +114,7 @@ final class Replica
             final UnsafeBuffer frame = new UnsafeBuffer(ByteBuffer.allocateDirect(FRAME_HEADER + length));
             claim.wrap(frame, 0, frame.capacity());
             frames.add(frame);
-        }).take(service.core, service.events);
+        }).take(service.core, service.events, service.verdicts);
         for (final UnsafeBuffer frame : frames)
         {
             final byte[] record = new byte[frame.capacity() - FRAME_HEADER];
@@ -157,7 +157,7 @@ final class Replica
         applied = 0;
         if (null != snapshot)
         {
-            final SnapshotLoader loader = new SnapshotLoader(service.core, service.events);
+            final SnapshotLoader loader = new SnapshotLoader(service.core, service.events, service.verdicts);
             snapshot.records.forEach(
                 record -> loader.onFragment(new UnsafeBuffer(record), 0, record.length, null));
             applied = snapshot.applied;

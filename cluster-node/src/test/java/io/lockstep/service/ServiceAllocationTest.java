@@ -81,7 +81,8 @@ class ServiceAllocationTest
     private final ExchangeStateMachine core = new ExchangeStateMachine(
         new EventFanOut(new EventEncoder(command, events, fixture.status), reports));
     private final IngressAdapter ingress =
-        new IngressAdapter(command, core, events, reports, new ResultPublisher(command, events, egress));
+        new IngressAdapter(
+            command, core, events, reports, new ResultPublisher(command, events, egress), new Verdicts());
     private long sequence;
 
     private void send(final int length)

@@ -47,6 +47,7 @@ final class ServiceFixture
     final EventPublisher events = new EventPublisher(command, status);
     final KeptEgress egress = new KeptEgress(status);
     final KeptEvents channel = new KeptEvents();
+    final Verdicts verdicts;
     final ExchangeStateMachine core;
     final IngressAdapter ingress;
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -61,10 +62,16 @@ final class ServiceFixture
 
     ServiceFixture()
     {
+        this(new Verdicts());
+    }
+
+    ServiceFixture(final Verdicts verdicts)
+    {
+        this.verdicts = verdicts;
         final ExecutionReportPublisher reports = new ExecutionReportPublisher(command, sessions, events, egress);
         core = new ExchangeStateMachine(new EventFanOut(new EventEncoder(command, events, status), reports));
         ingress = new IngressAdapter(
-            command, core, events, reports, new ResultPublisher(command, events, egress));
+            command, core, events, reports, new ResultPublisher(command, events, egress), verdicts);
     }
 
     /** Replies, instead of sessions. */
@@ -302,7 +309,7 @@ final class ServiceFixture
     int massCancel(final long accountId)
     {
         new MassCancelEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(1).accountId(accountId).requestTimeNs(NOW_NS)
+            .correlationId(1).accountId(accountId).requestTimeNs(NOW_NS + logPosition)
             .instrumentId(MassCancelEncoder.instrumentIdNullValue()).side(Side.NULL_VAL);
         return MessageHeaderEncoder.ENCODED_LENGTH + MassCancelEncoder.BLOCK_LENGTH;
     }

@@ -61,7 +61,7 @@ class SnapshotTest
             final UnsafeBuffer frame = new UnsafeBuffer(new byte[FRAME_HEADER + length]);
             claim.wrap(frame, 0, frame.capacity());
             records.add(new UnsafeBuffer(frame, FRAME_HEADER, length));
-        }).take(service.core, service.events);
+        }).take(service.core, service.events, service.verdicts);
     }
 
     /** Of each kind of withdrawal one, rates of three kinds, and an account that is not as it was created. */
@@ -121,7 +121,7 @@ class SnapshotTest
     private ServiceFixture load()
     {
         final ServiceFixture after = new ServiceFixture();
-        final SnapshotLoader loader = new SnapshotLoader(after.core, after.events);
+        final SnapshotLoader loader = new SnapshotLoader(after.core, after.events, after.verdicts);
         for (final UnsafeBuffer record : records)
         {
             loader.onFragment(record, 0, record.capacity(), null);
@@ -186,7 +186,7 @@ class SnapshotTest
             final UnsafeBuffer frame = new UnsafeBuffer(new byte[FRAME_HEADER + length]);
             claim.wrap(frame, 0, frame.capacity());
             again.add(new UnsafeBuffer(frame, FRAME_HEADER, length));
-        }).take(after.core, after.events);
+        }).take(after.core, after.events, after.verdicts);
         assertEquals(records.size(), again.size());
         for (int i = 0; i < records.size(); i++)
         {

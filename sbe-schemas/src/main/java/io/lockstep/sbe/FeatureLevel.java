@@ -7,7 +7,7 @@ package io.lockstep.sbe;
 public final class FeatureLevel
 {
     /** The level that this release has. */
-    public static final int LATEST = 4;
+    public static final int LATEST = 5;
 
     private FeatureLevel()
     {

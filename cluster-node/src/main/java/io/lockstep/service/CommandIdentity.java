@@ -1,0 +1,128 @@
+package io.lockstep.service;
+
+import io.lockstep.sbe.client.AdjustBalanceDecoder;
+import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
+import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
+import io.lockstep.sbe.client.CancelAllAfterDecoder;
+import io.lockstep.sbe.client.CancelOrderDecoder;
+import io.lockstep.sbe.client.CancelOrderListDecoder;
+import io.lockstep.sbe.client.CompleteWithdrawalDecoder;
+import io.lockstep.sbe.client.DepositDecoder;
+import io.lockstep.sbe.client.HoldWithdrawalDecoder;
+import io.lockstep.sbe.client.ListedOrderDecoder;
+import io.lockstep.sbe.client.MassCancelDecoder;
+import io.lockstep.sbe.client.MoveOrderDecoder;
+import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
+import io.lockstep.sbe.client.NewOrderAgainDecoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.NewOrderListDecoder;
+import io.lockstep.sbe.client.NewTrailingStopDecoder;
+import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.TransferDecoder;
+import io.lockstep.sbe.client.WithdrawDecoder;
+
+import java.util.Arrays;
+
+/**
+ * How a copy of a command is recognised when it has no idempotency key.
+ *
+ * @param scope             of the comparison.
+ * @param requestTimeOffset in the command's block, or {@link #ABSENT}.
+ * @param requestIdOffset   of the id that a CommandResult repeats, or {@link #ABSENT}.
+ */
+record CommandIdentity(Scope scope, int requestTimeOffset, int requestIdOffset)
+{
+    static final int ABSENT = -1;
+
+    private static final CommandIdentity[] BY_KIND =
+        Arrays.stream(CommandKind.values()).map(CommandIdentity::create).toArray(CommandIdentity[]::new);
+
+    /** The fields that a copy shares with the first. */
+    enum Scope
+    {
+        /** All but the correlation id: clients are told to repeat an order with its request time. */
+        ORDER,
+        /** As ORDER. */
+        MOVE,
+        /** As ORDER. */
+        MONEY,
+        /** All. Two such commands may be equal within one tick of a coarse clock. */
+        CHANGE,
+        /** As CHANGE. */
+        COMPLETION,
+        /** All, and the session: these have no request time, and every client's correlation ids begin alike. */
+        ADMINISTRATION,
+        /** Only the idempotency key. */
+        KEY,
+        /** None: every copy is applied, and that is harmless. */
+        NONE
+    }
+
+    static CommandIdentity of(final CommandKind kind)
+    {
+        return BY_KIND[kind.ordinal()];
+    }
+
+    boolean isMoney()
+    {
+        return Scope.MONEY == scope || Scope.COMPLETION == scope;
+    }
+
+    /** Without a default, so that a new command does not compile until it has a row. */
+    private static CommandIdentity create(final CommandKind kind)
+    {
+        return switch (kind)
+        {
+            case NEW_ORDER -> new CommandIdentity(Scope.ORDER,
+                NewOrderDecoder.requestTimeNsEncodingOffset(), NewOrderDecoder.clientOrderIdEncodingOffset());
+            case NEW_ORDER_AGAIN -> new CommandIdentity(Scope.ORDER,
+                NewOrderAgainDecoder.requestTimeNsEncodingOffset(), NewOrderAgainDecoder.clientOrderIdEncodingOffset());
+            case REPLACE_ORDER -> new CommandIdentity(Scope.ORDER,
+                ReplaceOrderDecoder.requestTimeNsEncodingOffset(), ReplaceOrderDecoder.clientOrderIdEncodingOffset());
+            case NEW_ORDER_LIST -> new CommandIdentity(Scope.ORDER,
+                NewOrderListDecoder.requestTimeNsEncodingOffset(), NewOrderListDecoder.clientListIdEncodingOffset());
+            case NEW_LINKED_ORDERS -> new CommandIdentity(Scope.ORDER,
+                NewLinkedOrdersDecoder.requestTimeNsEncodingOffset(),
+                NewLinkedOrdersDecoder.clientListIdEncodingOffset());
+            case NEW_TRAILING_STOP -> new CommandIdentity(Scope.ORDER,
+                NewTrailingStopDecoder.requestTimeNsEncodingOffset(),
+                NewTrailingStopDecoder.orderEncodingOffset() + ListedOrderDecoder.clientOrderIdEncodingOffset());
+            case MOVE_ORDER -> new CommandIdentity(Scope.MOVE,
+                MoveOrderDecoder.requestTimeNsEncodingOffset(), MoveOrderDecoder.origClientOrderIdEncodingOffset());
+            case CANCEL_ORDER -> new CommandIdentity(Scope.CHANGE,
+                CancelOrderDecoder.requestTimeNsEncodingOffset(), CancelOrderDecoder.origClientOrderIdEncodingOffset());
+            case AMEND_ORDER_QUANTITY -> new CommandIdentity(Scope.CHANGE,
+                AmendOrderQuantityDecoder.requestTimeNsEncodingOffset(),
+                AmendOrderQuantityDecoder.origClientOrderIdEncodingOffset());
+            case AMEND_AND_RENAME_ORDER -> new CommandIdentity(Scope.CHANGE,
+                AmendAndRenameOrderDecoder.requestTimeNsEncodingOffset(),
+                AmendAndRenameOrderDecoder.origClientOrderIdEncodingOffset());
+            case CANCEL_ORDER_LIST -> new CommandIdentity(Scope.CHANGE,
+                CancelOrderListDecoder.requestTimeNsEncodingOffset(),
+                CancelOrderListDecoder.clientListIdEncodingOffset());
+            case MASS_CANCEL -> new CommandIdentity(Scope.CHANGE,
+                MassCancelDecoder.requestTimeNsEncodingOffset(), ABSENT);
+            case CANCEL_ALL_AFTER -> new CommandIdentity(Scope.CHANGE,
+                CancelAllAfterDecoder.requestTimeNsEncodingOffset(), ABSENT);
+            case DEPOSIT -> new CommandIdentity(Scope.MONEY,
+                DepositDecoder.requestTimeNsEncodingOffset(), DepositDecoder.transferIdEncodingOffset());
+            case WITHDRAW -> new CommandIdentity(Scope.MONEY,
+                WithdrawDecoder.requestTimeNsEncodingOffset(), WithdrawDecoder.transferIdEncodingOffset());
+            case TRANSFER -> new CommandIdentity(Scope.MONEY,
+                TransferDecoder.requestTimeNsEncodingOffset(), TransferDecoder.transferIdEncodingOffset());
+            case HOLD_WITHDRAWAL -> new CommandIdentity(Scope.MONEY,
+                HoldWithdrawalDecoder.requestTimeNsEncodingOffset(), HoldWithdrawalDecoder.transferIdEncodingOffset());
+            case ADJUST_BALANCE -> new CommandIdentity(Scope.MONEY,
+                AdjustBalanceDecoder.requestTimeNsEncodingOffset(), AdjustBalanceDecoder.transferIdEncodingOffset());
+            case COMPLETE_WITHDRAWAL -> new CommandIdentity(Scope.COMPLETION,
+                CompleteWithdrawalDecoder.requestTimeNsEncodingOffset(),
+                CompleteWithdrawalDecoder.transferIdEncodingOffset());
+            case CREATE_ACCOUNT, UPDATE_ACCOUNT, CREATE_ASSET, CREATE_INSTRUMENT, SET_INSTRUMENT_STATUS, HALT_TRADING,
+                SET_FEES, SET_ORDER_RATES -> new CommandIdentity(Scope.ADMINISTRATION, ABSENT, ABSENT);
+            case REJECT_REQUEST -> new CommandIdentity(Scope.KEY, ABSENT, ABSENT);
+            case ORDER_QUERY, BALANCE_QUERY, GENESIS, GENESIS_AT_LEVEL, SET_FEATURE_LEVEL, STATE_HASH_REQUEST,
+                SETTLEMENT_ACK, ATTRIBUTED_COMMAND, IDEMPOTENT_COMMAND ->
+                new CommandIdentity(Scope.NONE, ABSENT, ABSENT);
+        };
+    }
+}
