@@ -3,7 +3,9 @@ package io.lockstep.client;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.MoveOrderDecoder;
 import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
 import io.lockstep.sbe.client.NewOrderAgainDecoder;
@@ -36,9 +38,11 @@ final class Conversation implements ClusterTransport.Receiver
     private final long resendIntervalNs;
     private final PendingCommands pending;
     private final Attribution attribution = new Attribution();
+    private final RequestKeyEncoder requestKey = new RequestKeyEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder executionReport = new ExecutionReportDecoder();
     private final CommandResultDecoder commandResult = new CommandResultDecoder();
+    private final CopyReportDecoder copyReport = new CopyReportDecoder();
     private final BalanceReportDecoder balanceReport = new BalanceReportDecoder();
     private final StateHashReportDecoder stateHashReport = new StateHashReportDecoder();
     private final LongHashSet answered = new LongHashSet(2 * REMEMBERED_ANSWERS);
@@ -71,7 +75,18 @@ final class Conversation implements ClusterTransport.Receiver
     /** At which offset to encode the next command. */
     int offset()
     {
-        return pending.offset(pending.freeSlot()) + attribution.length();
+        return pending.offset(pending.freeSlot()) + envelopeLength();
+    }
+
+    private int envelopeLength()
+    {
+        return requestKey.length() + attribution.length();
+    }
+
+    /** The idempotency key of the next commands. */
+    RequestKeyEncoder requestKey()
+    {
+        return requestKey;
     }
 
     /** Who asks for the next commands. */
@@ -137,7 +152,7 @@ final class Conversation implements ClusterTransport.Receiver
         {
             return result;
         }
-        pending.add(nextCorrelationId, templateId, orderAccountId, isAlone, attribution.length() + length,
+        pending.add(nextCorrelationId, templateId, orderAccountId, isAlone, envelopeLength() + length,
             context.nanoClock().nanoTime(), resendIntervalNs);
         return nextCorrelationId++;
     }
@@ -145,9 +160,10 @@ final class Conversation implements ClusterTransport.Receiver
     /** Send the message that was encoded; it has no answer. */
     long sendUnanswered(final int length)
     {
-        if (0 != attribution.length())
+        if (0 != envelopeLength())
         {
-            throw new IllegalArgumentException("a message without an answer cannot say who asked for it");
+            throw new IllegalArgumentException(
+                "a message without an answer cannot say who asked for it, nor have an idempotency key");
         }
         final long result = offerNext(length);
         return ClusterTransport.OFFERED == result ? 0 : result;
@@ -161,8 +177,9 @@ final class Conversation implements ClusterTransport.Receiver
             return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
         }
         final int start = pending.offset(pending.freeSlot());
-        attribution.encode(pending.buffer(), start, nextCorrelationId);
-        return transport.offer(pending.buffer(), start, attribution.length() + length);
+        requestKey.encode(pending.buffer(), start, nextCorrelationId);
+        attribution.encode(pending.buffer(), start + requestKey.length(), nextCorrelationId);
+        return transport.offer(pending.buffer(), start, envelopeLength() + length);
     }
 
     int poll()
@@ -251,6 +268,14 @@ final class Conversation implements ClusterTransport.Receiver
                     onCommandResult();
                     break;
 
+                case CopyReportDecoder.TEMPLATE_ID:
+                    copyReport.wrap(buffer, body, header.blockLength(), header.version());
+                    if (onAnswer(copyReport.correlationId(), false))
+                    {
+                        listener.onCopyReport(copyReport);
+                    }
+                    break;
+
                 case BalanceReportDecoder.TEMPLATE_ID:
                     balanceReport.wrap(buffer, body, header.blockLength(), header.version());
                     if (onAnswer(balanceReport.correlationId(), Bool.TRUE == balanceReport.lastOfCommand()))
@@ -292,15 +317,12 @@ final class Conversation implements ClusterTransport.Receiver
     {
         final long correlationId = commandResult.correlationId();
         final int slot = pending.find(correlationId);
-        if (isUnknownAttribution() && PendingCommands.NULL_SLOT != slot)
+        if (isUnknownEnvelope())
         {
-            // Of a command that was sent twice the other refusal comes too.
-            if (pending.removeAttribution(slot))
-            {
-                resend(slot, context.nanoClock().nanoTime());
-            }
+            onUnknownEnvelope(slot);
         }
-        else if (isStaleOrder() && (PendingCommands.NULL_SLOT == slot || pending.sendCount(slot) > 1))
+        else if (isEvictedVerdict() ||
+            (isStaleOrder() && (PendingCommands.NULL_SLOT == slot || pending.sendCount(slot) > 1)))
         {
             if (PendingCommands.NULL_SLOT != slot)
             {
@@ -314,11 +336,33 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** Of an exchange that cannot record who asks for commands yet, so it has not looked at the command. */
-    private boolean isUnknownAttribution()
+    /** The cluster's feature level lacks the envelope, so it has not looked at the command in it. */
+    private boolean isUnknownEnvelope()
     {
         return RejectCode.UNKNOWN_MESSAGE == commandResult.code() &&
-            AttributedCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId();
+            (AttributedCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId() ||
+            IdempotentCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId());
+    }
+
+    /** A command that was sent twice is rejected twice, and only the first reject finds the envelope. */
+    private void onUnknownEnvelope(final int slot)
+    {
+        final int templateId = commandResult.refTemplateId();
+        if (PendingCommands.NULL_SLOT != slot && pending.removeEnvelope(slot, templateId))
+        {
+            resend(slot, context.nanoClock().nanoTime());
+            if (IdempotentCommandEncoder.TEMPLATE_ID == templateId)
+            {
+                listener.onRequestKeyIgnored(commandResult.correlationId());
+            }
+        }
+    }
+
+    /** The cluster cannot tell whether an earlier copy of the request was applied. */
+    private boolean isEvictedVerdict()
+    {
+        return RejectCode.STALE_REQUEST == commandResult.code() &&
+            IdempotentCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId();
     }
 
     /** Too old to be applied now: of an order or a move that was sent before, that does not say whether it was then. */

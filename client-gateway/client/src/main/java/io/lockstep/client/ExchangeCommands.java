@@ -23,6 +23,7 @@ import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
+import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
@@ -33,6 +34,7 @@ import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import org.agrona.concurrent.EpochNanoClock;
 
@@ -104,6 +106,43 @@ public abstract class ExchangeCommands
         {
             conversation.attribution().end();
         }
+    }
+
+    /**
+     * Send a command with an idempotency key. If the exchange has a verdict for that key, the command has no effect:
+     * the listener gets a copy report, and then that verdict. It needs the role GATEWAY, CASHIER or ADMIN. Below
+     * feature level 5 the command is sent again without its key, and the listener is told so.
+     *
+     * @param key     of the request that the command stands for.
+     * @param command calls one method of these commands; it may be {@link #attributed}.
+     * @return the result of that method.
+     */
+    public final long idempotent(final RequestKey key, final ToLongFunction<ExchangeCommands> command)
+    {
+        conversation.requestKey().begin(key);
+        try
+        {
+            return command.applyAsLong(this);
+        }
+        finally
+        {
+            conversation.requestKey().end();
+        }
+    }
+
+    /**
+     * Record a reject that the caller has decided itself, so that later copies of the request get it too. Answered by
+     * one result: this code, or after a copy report the verdict that the request had already. It needs the role
+     * GATEWAY and feature level 5.
+     *
+     * @param key  of the request.
+     * @param code not NONE.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long rejectRequest(final RequestKey key, final RejectCode code)
+    {
+        return conversation.send(
+            RejectRequestEncoder.TEMPLATE_ID, conversation.requestKey().rejectRequest(conversation, key, code));
     }
 
     /**
@@ -304,8 +343,7 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Cancel open orders of an account. Answered by one result with their number; sent again, by the number of those
-     * that were left.
+     * Cancel open orders of an account. Answered by one result with their number.
      *
      * @param accountId    whose orders.
      * @param instrumentId in which instrument; 0 for all.

@@ -2,6 +2,7 @@ package io.lockstep.client;
 
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 
@@ -42,6 +43,25 @@ public interface ExchangeListener
      * @param report valid during the call.
      */
     default void onStateHashReport(final StateHashReportDecoder report)
+    {
+    }
+
+    /**
+     * The command is a copy of an earlier one and had no effect. Its answer follows, with the first copy's verdict.
+     * Reports of this command that came before belong to an answer that broke off.
+     *
+     * @param report valid during the call.
+     */
+    default void onCopyReport(final CopyReportDecoder report)
+    {
+    }
+
+    /**
+     * The cluster is below feature level 5, so a command was sent again without its idempotency key.
+     *
+     * @param correlationId of the command.
+     */
+    default void onRequestKeyIgnored(final long correlationId)
     {
     }
 

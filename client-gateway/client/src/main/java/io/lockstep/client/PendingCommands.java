@@ -1,6 +1,5 @@
 package io.lockstep.client;
 
-import io.lockstep.sbe.client.AttributedCommandDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,8 +15,8 @@ final class PendingCommands
 {
     /** No slot. */
     static final int NULL_SLOT = -1;
-    /** The longest command fits, with its attribution. */
-    static final int SLOT_LENGTH = 512;
+    /** The longest command fits, with its idempotency key and its attribution. */
+    static final int SLOT_LENGTH = 576;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final int capacity;
@@ -174,20 +173,21 @@ final class PendingCommands
     }
 
     /**
-     * Keep only the command itself, which the exchange has not looked at.
+     * Take the outer envelope off a command that the exchange has not looked at.
      *
-     * @return false when that was done before.
+     * @return false when the outer message has another template, because that was done before.
      */
-    boolean removeAttribution(final int slot)
+    boolean removeEnvelope(final int slot, final int templateId)
     {
-        if (AttributedCommandDecoder.TEMPLATE_ID != header.wrap(commands, offset(slot)).templateId())
+        if (templateId != header.wrap(commands, offset(slot)).templateId())
         {
             return false;
         }
-        lengths[slot] -= Attribution.LENGTH;
+        final int envelopeLength = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        lengths[slot] -= envelopeLength;
         sendCounts[slot]--;
         final byte[] command = new byte[lengths[slot]];
-        commands.getBytes(offset(slot) + Attribution.LENGTH, command);
+        commands.getBytes(offset(slot) + envelopeLength, command);
         commands.putBytes(offset(slot), command);
         return true;
     }
