@@ -56,6 +56,9 @@ final class AnswerJson
             {
                 generator.writeStringField("avail_raw", Long.toString(answer.available()));
                 generator.writeStringField("frozen_raw", Long.toString(answer.held()));
+            }
+            if (answer.isApplied() || answer.isDuplicate())
+            {
                 generator.writeBooleanField("duplicate", answer.isDuplicate());
             }
             if (0 != answer.eventSeq())

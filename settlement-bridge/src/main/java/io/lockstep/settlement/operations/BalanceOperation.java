@@ -10,8 +10,10 @@ package io.lockstep.settlement.operations;
  * @param assetId       of what.
  * @param amount        minor units of the asset.
  * @param requestTimeNs when it was asked for, nanoseconds since the epoch. It is the same whenever the record is read.
+ * @param hasTimestamp  whether the operation tells that time itself. Otherwise it is the time of the Kafka record.
  */
 record BalanceOperation(
-    boolean isDeposit, String requestId, long userId, int assetId, long amount, long requestTimeNs)
+    boolean isDeposit, String requestId, long userId, int assetId, long amount, long requestTimeNs,
+    boolean hasTimestamp)
 {
 }

@@ -1,14 +1,18 @@
 package io.lockstep.settlement.operations;
 
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.RequestKey;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settlement.SettlementConfiguration;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +24,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Takes operations to the exchange and brings back its answers. One operation of a user is under way at a time, so that
  * a withdrawal never overtakes the deposit that pays for it. An operation that is not answered is sent again as it was:
- * the exchange knows it by its request id, and applies it once. Single-threaded.
+ * the exchange gives every copy the first verdict. Single-threaded.
  */
 final class CashDesk implements ExchangeListener, AutoCloseable
 {
@@ -120,13 +124,23 @@ final class CashDesk implements ExchangeListener, AutoCloseable
     private long send(final PendingOperation pending)
     {
         final BalanceOperation it = pending.operation;
-        if (0 != pending.refusalEventSeq)
-        {
-            return client.queryBalances(it.userId());
-        }
+        return it.hasTimestamp() ? move(client, it) : client.idempotent(keyOf(it), (commands) -> move(commands, it));
+    }
+
+    private static long move(final ExchangeCommands commands, final BalanceOperation it)
+    {
         return it.isDeposit() ?
-            client.deposit(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs()) :
-            client.withdraw(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs());
+            commands.deposit(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs()) :
+            commands.withdraw(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs());
+    }
+
+    /** Kafka gives each copy of a record a time of its own, so without a timestamp the fields alone name it. */
+    private static RequestKey keyOf(final BalanceOperation it)
+    {
+        final String fields = "balance.operations " + it.isDeposit() + ' ' + it.userId() + ' ' + it.assetId() + ' ' +
+            it.amount() + ' ' + it.requestId();
+        return RequestKey.of(
+            it.requestTimeNs(), ClientOrderIdReuse.AS_COMMAND, fields.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** The operation that waits for this answer; null for one that came too late and was asked for again. */
@@ -151,21 +165,17 @@ final class CashDesk implements ExchangeListener, AutoCloseable
             return;
         }
         final RejectCode code = result.code();
+        final boolean isDuplicate = Bool.TRUE == result.duplicate();
         switch (code)
         {
-            case NONE -> answer(pending, new OperationAnswer(RejectCode.NONE, "", Bool.TRUE == result.duplicate(),
-                result.available(), result.held(), result.eventSeq()));
-            case INSUFFICIENT_BALANCE ->
-            {
-                pending.refusalEventSeq = result.eventSeq();
-                pending.correlationId = PendingOperation.NOT_SENT;
-            }
+            case NONE -> answer(pending, new OperationAnswer(
+                RejectCode.NONE, "", isDuplicate, result.available(), result.held(), result.eventSeq()));
             // None of these is the record's fault, so the record waits.
             case UNAUTHORISED -> failure = "the cluster answers UNAUTHORISED: the principal of " +
                 "operations.key.file must have the role CASHIER";
             case NOT_INITIALISED, UNKNOWN_MESSAGE, MALFORMED_MESSAGE -> failure = "the cluster answers " + code;
-            default -> answer(pending, OperationAnswer.refused(
-                code, message(code, pending.operation, result.clusterTimeNs()), result.eventSeq()));
+            default -> answer(pending, new OperationAnswer(
+                code, message(result, pending.operation), isDuplicate, 0, 0, result.eventSeq()));
         }
     }
 
@@ -175,10 +185,15 @@ final class CashDesk implements ExchangeListener, AutoCloseable
         openCount--;
     }
 
-    private static String message(final RejectCode code, final BalanceOperation it, final long clusterTimeNs)
+    private static String message(final CommandResultDecoder result, final BalanceOperation it)
     {
+        final RejectCode code = result.code();
+        final long clusterTimeNs = result.clusterTimeNs();
         return switch (code)
         {
+            case INSUFFICIENT_BALANCE -> "amount: must be at most what the user has free" +
+                (CommandResultDecoder.availableNullValue() == result.available() ? "" : ", " + result.available()) +
+                ", not " + it.amount();
             case UNKNOWN_ACCOUNT -> "user_id: no account has the id " + it.userId();
             case UNKNOWN_ASSET -> "asset_id: no asset has the id " + it.assetId();
             case ACCOUNT_NOT_ACTIVE -> "user_id: account " + it.userId() + " must be ACTIVE, and is suspended";
@@ -189,7 +204,8 @@ final class CashDesk implements ExchangeListener, AutoCloseable
             case STALE_REQUEST -> "timestamp: must be within the seven days, less a minute, before " +
                 time(clusterTimeNs) + " or the minute after it, not " + time(it.requestTimeNs()) +
                 "; an operation this old may have been applied when it was new";
-            case BUSY -> "the exchange has no room for more movements of money now; ask again later";
+            case BUSY -> "the exchange has no room for more movements of money now; ask again later, " +
+                "with a new timestamp";
             default -> "the exchange answers " + code;
         };
     }
@@ -202,38 +218,6 @@ final class CashDesk implements ExchangeListener, AutoCloseable
     @Override
     public void onBalanceReport(final BalanceReportDecoder report)
     {
-        final PendingOperation pending = find(report.correlationId());
-        if (null == pending)
-        {
-            return;
-        }
-        final BalanceOperation it = pending.operation;
-        for (final BalanceReportDecoder.BalancesDecoder balance : report.balances())
-        {
-            if (balance.assetId() == it.assetId())
-            {
-                refuseOverdraft(pending, balance.available());
-                return;
-            }
-        }
-        if (Bool.TRUE == report.lastOfCommand())
-        {
-            refuseOverdraft(pending, 0);
-        }
-    }
-
-    private void refuseOverdraft(final PendingOperation pending, final long available)
-    {
-        if (available >= pending.operation.amount())
-        {
-            // Money came in meanwhile. A refusal leaves no trace, so the withdrawal may be asked for again.
-            pending.refusalEventSeq = 0;
-            pending.correlationId = PendingOperation.NOT_SENT;
-            return;
-        }
-        answer(pending, OperationAnswer.refused(RejectCode.INSUFFICIENT_BALANCE,
-            "amount: must be at most what the user has free, " + available + ", not " + pending.operation.amount(),
-            pending.refusalEventSeq));
     }
 
     @Override

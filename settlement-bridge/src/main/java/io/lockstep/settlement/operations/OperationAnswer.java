@@ -7,7 +7,7 @@ import io.lockstep.sbe.common.RejectCode;
  *
  * @param code        NONE when the exchange has applied it.
  * @param message     why it was refused: field, limit and value; empty when it was applied.
- * @param isDuplicate whether it had been applied before.
+ * @param isDuplicate whether it had got this answer before.
  * @param available   balance after it, minor units; only when it was applied.
  * @param held        the same of what is held.
  * @param eventSeq    of its event, or of the last one before a refusal; 0 when the exchange was not asked.

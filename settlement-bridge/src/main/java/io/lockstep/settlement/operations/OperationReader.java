@@ -59,7 +59,8 @@ final class OperationReader
             (int)number("asset_id", 1, MAX_ASSET_ID, RejectCode.MALFORMED_MESSAGE),
             number("amount", 1, Long.MAX_VALUE, RejectCode.INVALID_AMOUNT),
             TimeUnit.MILLISECONDS.toNanos(data.containsKey("timestamp") || recordTimeMs < 0 ?
-                number("timestamp", 0, MAX_TIMESTAMP_MS, RejectCode.MALFORMED_MESSAGE) : recordTimeMs));
+                number("timestamp", 0, MAX_TIMESTAMP_MS, RejectCode.MALFORMED_MESSAGE) : recordTimeMs),
+            data.containsKey("timestamp"));
     }
 
     /** What the record that was read last calls itself, as far as it could be read; else null. */

@@ -10,8 +10,6 @@ final class PendingOperation
 
     final BalanceOperation operation;
     long correlationId = NOT_SENT;
-    /** The event of a refusal for want of money, while the exchange is asked how much there is; else 0. */
-    long refusalEventSeq;
     OperationAnswer answer;
 
     PendingOperation(final BalanceOperation operation)

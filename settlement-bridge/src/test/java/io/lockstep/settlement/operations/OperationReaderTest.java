@@ -27,7 +27,7 @@ class OperationReaderTest
     void shouldReadWhatTheOldSystemSends() throws UnreadableOperationException
     {
         assertEquals(
-            new BalanceOperation(true, "17", 1001, 1, 500, 1_765_315_724_848_000_000L),
+            new BalanceOperation(true, "17", 1001, 1, 500, 1_765_315_724_848_000_000L, true),
             read("{'type':'TransferIn','data':{" + DATA + ",'timestamp':1765315724848}}"));
         assertFalse(read("{'type':'TransferOut','data':{" + DATA + "}}").isDeposit());
         assertEquals(RECORD_TIME_MS * 1_000_000, read("{'type':'deposit','data':{" + DATA + "}}").requestTimeNs());
