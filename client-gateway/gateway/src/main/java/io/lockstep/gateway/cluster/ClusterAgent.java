@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.model.OrderRates;
@@ -187,17 +188,25 @@ public final class ClusterAgent implements Agent, ClusterPort
     @Override
     public boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
     {
-        return submit(new Requester(Lane.TRADE, command.accountId()), command, expiresAtUs, listener);
+        return submit(new Requester(Lane.TRADE, command.accountId()), command, null, expiresAtUs, listener);
     }
 
     @Override
     public boolean submit(
         final Requester requester,
         final ClusterCommand command,
+        final RequestKey key,
         final long expiresAtUs,
         final Consumer<Outcome> listener)
     {
-        return isConnected && enqueue(PendingRequest.of(requester, command, listener, expiresAtUs, clock.nanoTime()));
+        return isConnected &&
+            enqueue(PendingRequest.of(requester, command, key, listener, expiresAtUs, clock.nanoTime()));
+    }
+
+    @Override
+    public long cancelSignedAtNs(final long accountId, final long clusterTimeNs)
+    {
+        return answers.cancelTimes().signedAtNs(accountId, clusterTimeNs);
     }
 
     @Override
@@ -380,7 +389,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         }
         try
         {
-            final long correlationId = link.send(request.command);
+            final long correlationId = link.send(request.command, request.key);
             if (correlationId >= 0)
             {
                 answers.await(correlationId, request);

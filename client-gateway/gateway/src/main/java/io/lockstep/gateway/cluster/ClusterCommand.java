@@ -4,7 +4,9 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.ReplaceRequest;
+import io.lockstep.client.RequestKey;
 import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
 
@@ -79,6 +81,17 @@ public sealed interface ClusterCommand
     }
 
     /**
+     * Tells apart the commands that one request may send. It is part of their idempotency keys, so it is the same in
+     * every copy of the request.
+     *
+     * @return the name of the step; null for a query, which needs no key.
+     */
+    default String step()
+    {
+        return name() + ' ' + accountId();
+    }
+
+    /**
      * What the client called it, for the log.
      *
      * @return the client's id, or null when it has none.
@@ -121,6 +134,16 @@ public sealed interface ClusterCommand
     }
 
     /**
+     * Whether it places orders.
+     *
+     * @return true for a new order, a replacement and a list.
+     */
+    default boolean isPlacement()
+    {
+        return null != newOrder() || this instanceof NewOrderList;
+    }
+
+    /**
      * Whether it is answered by a report on each order of a list.
      *
      * @return true for commands on lists.
@@ -160,6 +183,12 @@ public sealed interface ClusterCommand
         public String requestId()
         {
             return terms.clientOrderId().toString();
+        }
+
+        @Override
+        public String step()
+        {
+            return mayReuseId ? "NewOrderAgain" : "NewOrder";
         }
 
         @Override
@@ -324,6 +353,34 @@ public sealed interface ClusterCommand
         public Request request()
         {
             return (client) -> client.queryOrder(accountId, instrumentId, orderId, clientOrderId);
+        }
+
+        @Override
+        public String step()
+        {
+            return null;
+        }
+    }
+
+    /**
+     * A reject that the gateway has decided. It becomes the request's verdict, unless that has one.
+     *
+     * @param accountId whose request.
+     * @param key       of the command that is not sent.
+     * @param code      for later copies.
+     */
+    record RejectRequest(long accountId, RequestKey key, RejectCode code) implements ClusterCommand
+    {
+        @Override
+        public Request request()
+        {
+            return (client) -> client.rejectRequest(key, code);
+        }
+
+        @Override
+        public String step()
+        {
+            return null;
         }
     }
 

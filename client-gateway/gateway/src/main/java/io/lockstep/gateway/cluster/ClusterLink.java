@@ -1,5 +1,7 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.client.RequestKey;
+
 /** The session with the cluster, as the agent drives it: single-threaded, never blocking. */
 interface ClusterLink extends AutoCloseable
 {
@@ -15,10 +17,11 @@ interface ClusterLink extends AutoCloseable
     /**
      * Send a command.
      *
+     * @param key its idempotency key, or null.
      * @return its correlation id, or a negative number when nothing was sent.
      * @throws IllegalArgumentException when the protocol cannot carry it.
      */
-    long send(ClusterCommand command);
+    long send(ClusterCommand command, RequestKey key);
 
     /** Ask for a balance, to learn how far the cluster is; as {@link #send}. */
     long probe();

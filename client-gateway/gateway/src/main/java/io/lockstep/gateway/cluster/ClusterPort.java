@@ -1,5 +1,6 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.projection.ReferenceData;
 
@@ -23,6 +24,7 @@ public interface ClusterPort
      *
      * @param requester   of the command.
      * @param command     to send.
+     * @param key         its idempotency key; null for none.
      * @param expiresAtUs microseconds since the epoch after which it must not be sent any more.
      * @param listener    told the outcome once, on the cluster's thread.
      * @return false when there is no session or the lane is full: nothing was sent and the listener is not called.
@@ -30,10 +32,23 @@ public interface ClusterPort
     default boolean submit(
         final Requester requester,
         final ClusterCommand command,
+        final RequestKey key,
         final long expiresAtUs,
         final Consumer<Outcome> listener)
     {
         return submit(command, expiresAtUs, listener);
+    }
+
+    /**
+     * When a client signed the request that cancelled an order, by the client's own clock. Call it inside a read.
+     *
+     * @param accountId     whose order.
+     * @param clusterTimeNs when the order was cancelled.
+     * @return nanoseconds since the epoch; the cluster time when this gateway does not know the request.
+     */
+    default long cancelSignedAtNs(final long accountId, final long clusterTimeNs)
+    {
+        return clusterTimeNs;
     }
 
     /**

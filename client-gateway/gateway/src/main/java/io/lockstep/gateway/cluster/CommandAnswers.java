@@ -1,11 +1,14 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeListener;
+import io.lockstep.gateway.cluster.PendingRequest.FirstCopy;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.HoldWithdrawalDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
@@ -31,6 +34,7 @@ final class CommandAnswers implements ExchangeListener
 
     private final Long2ObjectHashMap<PendingRequest> pending = new Long2ObjectHashMap<>();
     private final Deque<PendingRequest> waitingForModel = new ArrayDeque<>();
+    private final CancelTimes cancelTimes = new CancelTimes();
     private final ReadModel model;
     private final BiConsumer<PendingRequest, Outcome> finisher;
     private long probeCorrelationId = NO_PROBE;
@@ -63,6 +67,11 @@ final class CommandAnswers implements ExchangeListener
                 isProbeDue = false;
             }
         }
+    }
+
+    CancelTimes cancelTimes()
+    {
+        return cancelTimes;
     }
 
     boolean isProbed()
@@ -98,8 +107,8 @@ final class CommandAnswers implements ExchangeListener
     }
 
     /**
-     * A cancel whose answer was lost is sent again by the client, and is then answered as a duplicate of itself. It is
-     * not: the order was still open when it was first sent.
+     * Without an idempotency key, a cancel that the client resends is answered as a duplicate of itself. It is none
+     * if the order was still open when it was first sent.
      */
     private boolean isOwnCancel(final PendingRequest request)
     {
@@ -123,64 +132,118 @@ final class CommandAnswers implements ExchangeListener
     {
         see(report.eventSeq());
         final PendingRequest request = pending.get(report.correlationId());
-        if (null != request && request.command.isOfOrderList())
-        {
-            onListReport(request, report);
-            return;
-        }
-        if (null == request || !request.command.isOfOneOrder())
+        if (null == request || !(request.command.isOfOneOrder() || request.command.isOfOrderList()))
         {
             return;
         }
-        if (isItsOrder(request.command, report))
+        if (request.command.isOfOneOrder())
         {
-            // The group of a command may also tell of another order of the account, one that it traded against.
-            request.order = OrderReport.of(
-                report, request.command.newOrder(),
-                request.command instanceof ClusterCommand.NewOrder ? null : model.order(report.orderId()));
-            if (ExecType.TRADE == report.execType())
+            onOrderReport(request, report);
+        }
+        else if (null == request.order)
+        {
+            // The first order gives its list the id. The model has the others.
+            request.order = OrderReport.of(report, null, model.order(report.orderId()));
+        }
+        if (Bool.TRUE == report.lastOfCommand())
+        {
+            pending.remove(report.correlationId());
+            request.outcome = outcomeOf(request, report);
+            onOutcome(request, request.outcome.isDuplicate() && null == request.key &&
+                request.command instanceof ClusterCommand.CancelOrder);
+        }
+    }
+
+    private void onOrderReport(final PendingRequest request, final ExecutionReportDecoder report)
+    {
+        final ClusterCommand.NewOrder placed = request.command.newOrder();
+        final boolean isStatus = ExecType.STATUS == report.execType();
+        // Other reports of the command may be of orders that it traded against. A repeat's order may be renamed.
+        if (null == placed || isStatus || placed.requestId().equals(report.clientOrderId()))
+        {
+            final boolean isNew = request.command instanceof ClusterCommand.NewOrder && !isStatus;
+            request.order = OrderReport.of(report, placed, isNew ? null : model.order(report.orderId()));
+            if (isStatus)
+            {
+                // They are those of an answer that broke off.
+                request.fills.clear();
+            }
+            else if (ExecType.TRADE == report.execType())
             {
                 request.fills.add(new FillReport(
                     report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(),
                     report.feeAssetId()));
             }
         }
-        if (Bool.TRUE == report.lastOfCommand())
+    }
+
+    /** A repeat has the times of the command that had the effect. */
+    private static Outcome outcomeOf(final PendingRequest request, final ExecutionReportDecoder last)
+    {
+        final FirstCopy first = request.firstCopy;
+        final boolean isRepeat = Bool.TRUE == last.duplicate();
+        final long timeNs = isRepeat && request.command.isPlacement() ? request.order.createTimeNs() :
+            null == first ? last.clusterTimeNs() : first.clusterTimeNs();
+        return new Outcome(
+            Outcome.Kind.APPLIED, RejectCode.NONE, null, null == first ? last.eventSeq() : first.eventSeq(), timeNs,
+            request.order, request.fills, OrderState.NONE, OrderState.NONE, isDuplicate(first, isRepeat), 0, 0, 0,
+            isReplay(first), null);
+    }
+
+    /** A resend by this gateway is no repeat to the client, which has sent its request once. */
+    private static boolean isDuplicate(final FirstCopy first, final boolean isRepeat)
+    {
+        return null != first && first.isOwn() ? first.isDuplicate() : isRepeat;
+    }
+
+    private static boolean isReplay(final FirstCopy first)
+    {
+        return null != first && !first.isOwn() && !first.isDuplicate();
+    }
+
+    private void onOutcome(final PendingRequest request, final boolean awaitsModel)
+    {
+        final Outcome outcome = request.outcome;
+        final ClusterCommand command = request.command;
+        final boolean isCancel = command instanceof ClusterCommand.CancelOrder ||
+            command instanceof ClusterCommand.CancelOrderList || command instanceof ClusterCommand.MassCancel ||
+            command instanceof ClusterCommand.ReplaceOrder;
+        if (isCancel && null != request.key && Outcome.Kind.APPLIED == outcome.kind() && !outcome.isRedundant())
         {
-            pending.remove(report.correlationId());
-            request.outcome = Outcome.ofOrder(
-                request.order, request.fills, report.eventSeq(), report.clusterTimeNs(),
-                Bool.TRUE == report.duplicate());
-            if (request.outcome.isDuplicate() && request.command instanceof ClusterCommand.CancelOrder)
-            {
-                waitingForModel.addLast(request);
-            }
-            else
-            {
-                finisher.accept(request, request.outcome);
-            }
+            cancelTimes.add(command.accountId(), outcome.clusterTimeNs(), request.key.requestTimeNs());
+        }
+        if (awaitsModel)
+        {
+            waitingForModel.addLast(request);
+        }
+        else
+        {
+            finisher.accept(request, outcome);
         }
     }
 
-    /** The first order gives its list the id. The model has the others. */
-    private void onListReport(final PendingRequest request, final ExecutionReportDecoder report)
+    @Override
+    public void onCopyReport(final CopyReportDecoder report)
     {
-        if (null == request.order)
+        final PendingRequest request = pending.get(report.correlationId());
+        if (null != request)
         {
-            request.order = OrderReport.of(report, null, model.order(report.orderId()));
-        }
-        if (Bool.TRUE == report.lastOfCommand())
-        {
-            pending.remove(report.correlationId());
-            finisher.accept(request, Outcome.ofOrder(
-                request.order, List.of(), report.eventSeq(), report.clusterTimeNs(),
-                Bool.TRUE == report.duplicate()));
+            // Another gateway may have used the same correlation id, but not after this command was sent.
+            final boolean isOwn = report.firstCorrelationId() == report.correlationId() &&
+                report.firstEventSeq() >= request.seenEventSeq;
+            request.firstCopy = new FirstCopy(
+                isOwn, Bool.TRUE == report.firstDuplicate(), report.firstEventSeq(), report.firstClusterTimeNs());
         }
     }
 
-    private static boolean isItsOrder(final ClusterCommand command, final ExecutionReportDecoder report)
+    @Override
+    public void onRequestKeyIgnored(final long correlationId)
     {
-        return null == command.newOrder() || command.newOrder().requestId().equals(report.clientOrderId());
+        final PendingRequest request = pending.get(correlationId);
+        if (null != request)
+        {
+            request.key = null;
+        }
     }
 
     @Override
@@ -193,23 +256,35 @@ final class CommandAnswers implements ExchangeListener
             return;
         }
         final PendingRequest request = pending.remove(result.correlationId());
-        if (null != request)
+        if (null == request)
         {
-            final RejectCode reject = result.code();
-            final boolean isApplied = RejectCode.NONE == reject;
-            request.outcome = new Outcome(
-                isApplied ? Outcome.Kind.APPLIED : Outcome.Kind.REJECTED, reject, null, result.eventSeq(),
-                result.clusterTimeNs(), null, List.of(), result.available(), result.held(),
-                Bool.TRUE == result.duplicate(), 0, 0, result.affectedOrders());
-            if (isApplied && request.command.awaitsModel())
-            {
-                waitingForModel.addLast(request);
-            }
-            else
-            {
-                finisher.accept(request, request.outcome);
-            }
+            return;
         }
+        final boolean isApplied = RejectCode.NONE == result.code();
+        final FirstCopy first = request.firstCopy;
+        if (isApplied && (request.command.isOfOneOrder() || request.command.isOfOrderList()))
+        {
+            finisher.accept(request, Outcome.of(Outcome.Kind.UNKNOWN, "the cluster has forgotten the order"));
+            return;
+        }
+        request.outcome = new Outcome(
+            isApplied ? Outcome.Kind.APPLIED : Outcome.Kind.REJECTED, result.code(), null,
+            null == first ? result.eventSeq() : first.eventSeq(),
+            null == first ? result.clusterTimeNs() : first.clusterTimeNs(), null, List.of(), result.available(),
+            result.held(), isApplied && isDuplicate(first, Bool.TRUE == result.duplicate()), 0, 0,
+            result.affectedOrders(), isApplied && isReplay(first), isApplied ? withdrawalStatus(result) : null);
+        onOutcome(request, isApplied && request.command.awaitsModel());
+    }
+
+    private static Outcome.WithdrawalStatus withdrawalStatus(final CommandResultDecoder result)
+    {
+        return HoldWithdrawalDecoder.TEMPLATE_ID != result.refTemplateId() ? null : switch (result.orderStatus())
+        {
+            case NEW -> Outcome.WithdrawalStatus.HELD;
+            case FILLED -> Outcome.WithdrawalStatus.SETTLED;
+            case CANCELED -> Outcome.WithdrawalStatus.RELEASED;
+            default -> null;
+        };
     }
 
     @Override
@@ -231,7 +306,7 @@ final class CommandAnswers implements ExchangeListener
         {
             finisher.accept(request, new Outcome(
                 Outcome.Kind.APPLIED, RejectCode.NONE, null, report.eventSeq(), 0, null, List.of(), OrderState.NONE,
-                OrderState.NONE, false, report.stateHash(), report.logPosition(), 0));
+                OrderState.NONE, false, report.stateHash(), report.logPosition(), 0, false, null));
         }
     }
 
@@ -248,7 +323,7 @@ final class CommandAnswers implements ExchangeListener
         if (null != request)
         {
             LOGGER.warn("no answer to {}", request.command.name());
-            finisher.accept(request, StreamOutcome.of(request.command, model));
+            finisher.accept(request, Outcome.of(Outcome.Kind.UNKNOWN, null));
         }
     }
 

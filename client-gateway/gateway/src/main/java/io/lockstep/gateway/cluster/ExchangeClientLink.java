@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.RequestKey;
 
 /** The session with the cluster, over {@link ExchangeClient}. Single-threaded. */
 final class ExchangeClientLink implements ClusterLink
@@ -34,9 +35,10 @@ final class ExchangeClientLink implements ClusterLink
     }
 
     @Override
-    public long send(final ClusterCommand command)
+    public long send(final ClusterCommand command, final RequestKey key)
     {
-        return command.request().sendTo(client);
+        final ClusterCommand.Request request = command.request();
+        return null == key ? request.sendTo(client) : client.idempotent(key, request::sendTo);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.client.RequestKey;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,8 +18,24 @@ final class PendingRequest
     final List<FillReport> fills = new ArrayList<>(2);
     /** The last event that was known when the command was sent, or when the read was taken. */
     long seenEventSeq;
+    /** Null for a query, and when the cluster's feature level ignores keys. */
+    RequestKey key;
+    /** Null unless the cluster has said that the command is a copy. */
+    FirstCopy firstCopy;
     OrderReport order;
     Outcome outcome;
+
+    /**
+     * The copy that got the verdict.
+     *
+     * @param isOwn         whether this command was that copy, and was resent because its answer was lost.
+     * @param isDuplicate   whether that copy was a duplicate already.
+     * @param eventSeq      its last event.
+     * @param clusterTimeNs when it was judged.
+     */
+    record FirstCopy(boolean isOwn, boolean isDuplicate, long eventSeq, long clusterTimeNs)
+    {
+    }
 
     private PendingRequest(
         final Requester requester,
@@ -38,11 +56,14 @@ final class PendingRequest
     static PendingRequest of(
         final Requester requester,
         final ClusterCommand command,
+        final RequestKey key,
         final Consumer<Outcome> listener,
         final long expiresAtUs,
         final long nowNs)
     {
-        return new PendingRequest(requester, command, listener, null, expiresAtUs, nowNs);
+        final PendingRequest request = new PendingRequest(requester, command, listener, null, expiresAtUs, nowNs);
+        request.key = key;
+        return request;
     }
 
     static PendingRequest of(final ModelQuery query, final long nowNs)

@@ -2,6 +2,7 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.RejectTable;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
@@ -98,17 +99,28 @@ final class AncestorResource extends Resource
         {
             final AccountView account = accountOf(model, call);
             final OrderState order = OrderState.NONE == orderId ? account.order(cid) : account.order(orderId);
-            if (null == order)
+            // A copy that gets the first verdict needs no instrument.
+            final CancelOrder command = null == order ? new CancelOrder(call.accountId(), 1, orderId, cid) :
+                new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null);
+            final Runnable send =
+                () -> submit(call, command, RejectTable.Request.CANCEL, AncestorResource::orderStatus);
+            try
             {
-                throw RejectTable.errorOf(
-                    RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
-                    (OrderState.NONE == orderId ? "cid: " + cid : "order_id: " + orderId) +
-                    " is no order of this account, or one that ended long ago");
+                if (null == order)
+                {
+                    throw RejectTable.errorOf(
+                        RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
+                        (OrderState.NONE == orderId ? "cid: " + cid : "order_id: " + orderId) +
+                        " is no order of this account, or one that ended long ago");
+                }
+                new OrderParams.OrderName(orderId, cid).requireNames(order, RejectTable.Request.CANCEL);
             }
-            new OrderParams.OrderName(orderId, cid).requireNames(order, RejectTable.Request.CANCEL);
-            submit(
-                call, new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null),
-                RejectTable.Request.CANCEL, AncestorResource::orderStatus);
+            catch (final ApiException ex)
+            {
+                rejectUnlessApplied(call, command, () -> call.fail(ex), send);
+                return;
+            }
+            send.run();
         });
     }
 
@@ -194,7 +206,7 @@ final class AncestorResource extends Resource
 
     private static JsonText orderStatus(final Outcome outcome)
     {
-        return new JsonText().beginObject()
+        return OrderJson.duplicate(new JsonText().beginObject(), outcome)
             .field("status", 0)
             .field("msg", "ok")
             .name("data").beginObject()

@@ -60,7 +60,7 @@ final class CancelThenPlace
                 call.fail(cancelled.error());
                 return;
             }
-            // Only the first copy of a request can cancel, so the new order may have the id of the old one.
+            // Every copy of the request gets the same verdict on its cancel, and so sends the same command next.
             final NewOrder next = new NewOrder(order.terms(), order.trailingDelta(), cancelled.isDone());
             attempt(
                 call, (part) -> orders.place(part, old.instrument(), next, detail),
@@ -70,7 +70,7 @@ final class CancelThenPlace
 
     private static void attempt(final HttpCall call, final Consumer<HttpCall> command, final Consumer<Half> next)
     {
-        final HttpCall part = call.part(new Params(), new HttpCall.ReplySink()
+        final HttpCall part = call.part(0, new Params(), new HttpCall.ReplySink()
         {
             private ApiException error;
 

@@ -1,18 +1,24 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /**
  * One request and its one reply. The request is read on the event loop; the reply may be given from any thread, once:
@@ -67,6 +73,8 @@ public final class HttpCall
     private AnswerTimes answerTimes = AnswerTimes.MILLISECOND;
     private String acceptedTypes = "";
     private ApiKey key;
+    private Supplier<byte[]> signedBytes;
+    private int partNumber;
     private long signedAtNs;
     private long expiresAtUs;
     private InetAddress address;
@@ -94,9 +102,11 @@ public final class HttpCall
     }
 
     /** One of several requests that came as one: of the same key, with parameters and an answer of its own. */
-    HttpCall part(final Params ofPart, final ReplySink answer)
+    HttpCall part(final int number, final Params ofPart, final ReplySink answer)
     {
         final HttpCall part = new HttpCall(method, path, ofPart, answer);
+        part.partNumber = number;
+        part.signedBytes = signedBytes;
         part.key = key;
         part.signedAtNs = signedAtNs;
         part.expiresAtUs = expiresAtUs;
@@ -175,6 +185,24 @@ public final class HttpCall
     void render(final int rows, final Runnable renderer)
     {
         renderQueue.execute(requester, rows, () -> run(renderer));
+    }
+
+    /** The bytes that are equal in all copies of this request. */
+    void signedBytes(final Supplier<byte[]> bytes)
+    {
+        signedBytes = bytes;
+    }
+
+    /** The idempotency key of one of this request's commands; null for a query. */
+    RequestKey requestKey(final ClusterCommand command)
+    {
+        final String step = command.step();
+        return null == step ? null : RequestKey.of(
+            signedAtNs,
+            ClientOrderIdRule.BINANCE == key.clientOrderIdRule() ?
+                ClientOrderIdReuse.AFTER_CLOSE : ClientOrderIdReuse.AS_COMMAND,
+            (key.key() + ' ' + method + ' ' + path + ' ' + partNumber + ' ' + step).getBytes(StandardCharsets.UTF_8),
+            signedBytes.get());
     }
 
     /** Have somebody told the status of the answer, just before it is sent. */

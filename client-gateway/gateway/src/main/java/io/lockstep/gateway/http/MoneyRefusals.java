@@ -34,8 +34,7 @@ final class MoneyRefusals
         return switch (outcome.reject())
         {
             case INSUFFICIENT_BALANCE -> "account " + movement.accountId() + ": " + amount(movement.amount(), asset) +
-                " are needed" + (null == account ? ", more than is free" :
-                ", free is " + amount(account.balance(asset.assetId()).available(), asset));
+                " are needed" + free(outcome, account, asset);
             case AMOUNT_OVERFLOW -> "with " + amount(movement.amount(), asset) +
                 " more, all accounts together would have more than any amount can be, " +
                 amount(Long.MAX_VALUE, asset);
@@ -50,6 +49,17 @@ final class MoneyRefusals
                 OrderJson.millis(outcome.clusterTimeNs()) + " at most, or a minute after it";
             default -> null;
         };
+    }
+
+    /** The cluster tells the balance that was too low. The model may have a later one. */
+    private static String free(final Outcome outcome, final AccountView account, final Asset asset)
+    {
+        if (OrderState.NONE != outcome.available())
+        {
+            return ", free is " + amount(outcome.available(), asset);
+        }
+        return null == account ?
+            ", more than is free" : ", free is " + amount(account.balance(asset.assetId()).available(), asset);
     }
 
     private static String amount(final long minorUnits, final Asset asset)

@@ -89,7 +89,7 @@ final class OrderBatchResource extends Resource
         for (int i = 0; i < batch.size(); i++)
         {
             final int index = i;
-            final HttpCall part = call.part(new Params(), (httpStatus, contentType, json) ->
+            final HttpCall part = call.part(index, new Params(), (httpStatus, contentType, json) ->
             {
                 answers.set(index, json);
                 if (0 == missing.decrementAndGet())

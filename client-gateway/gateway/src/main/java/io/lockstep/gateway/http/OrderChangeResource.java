@@ -122,13 +122,17 @@ final class OrderChangeResource extends Resource
         readThen(call, (model) ->
         {
             final OrderState old = wanted.old().find(accountOf(model, call));
+            final Runnable send = () -> replace(call, wanted);
             if (null != old && old.side() != wanted.order().terms().side())
             {
-                throw unsupported("side: a replacement is on the side of the order that it replaces");
+                final ApiException error =
+                    unsupported("side: a replacement is on the side of the order that it replaces");
+                rejectUnlessApplied(call, wanted.command(), () -> call.fail(error), send);
+                return;
             }
             requireOrder(
-                call, wanted.instrument().instrumentId(), wanted.old(), wanted.cancel().restriction(),
-                (error) -> failed(call, error, true), () -> replace(call, wanted));
+                call, wanted.command(), wanted.instrument().instrumentId(), wanted.old(), wanted.cancel().restriction(),
+                (error) -> failed(call, error, true), send);
         });
     }
 
@@ -242,7 +246,7 @@ final class OrderChangeResource extends Resource
         final OrderState old,
         final List<FillReport> fills)
     {
-        final JsonText json = new JsonText().beginObject()
+        final JsonText json = OrderJson.duplicate(new JsonText().beginObject(), outcome)
             .field("cancelResult", "SUCCESS")
             .field("newOrderResult", "SUCCESS")
             .name("cancelResponse");
@@ -262,7 +266,7 @@ final class OrderChangeResource extends Resource
         }
         else
         {
-            OrderJson.cancelled(call, json, old, old.updateTimeNs(), wanted.instrument(), wanted.cancel().cancelId());
+            OrderJson.cancelled(call, json, old, outcome, wanted.instrument(), wanted.cancel().cancelId());
         }
         json.name("newOrderResponse");
         OrderJson.placed(call, json, outcome, fills, wanted.instrument(), wanted.detail(), referenceData());
@@ -302,7 +306,7 @@ final class OrderChangeResource extends Resource
             call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId(), quantity,
             Objects.equals(newClientOrderId, oldClientOrderId) ? null : newClientOrderId);
         requireOrder(
-            call, instrument.instrumentId(), name, CancelRestriction.NONE, call::fail, () -> submit(
+            call, command, instrument.instrumentId(), name, CancelRestriction.NONE, call::fail, () -> submit(
                 call, command, RejectTable.Request.CANCEL,
                 (outcome) -> OrderJson.amended(call, outcome, instrument, oldClientOrderId)));
     }
@@ -318,7 +322,7 @@ final class OrderChangeResource extends Resource
             client.cancelAllAfter(accountId, instrumentId, TimeUnit.MILLISECONDS.toNanos(countdownMs)));
         submit(call, command, RejectTable.Request.COMMAND, (outcome) ->
         {
-            final JsonText json = new JsonText().beginObject();
+            final JsonText json = OrderJson.duplicate(new JsonText().beginObject(), outcome);
             if (null != instrument)
             {
                 json.field("symbol", instrument.compactSymbol());
@@ -345,7 +349,7 @@ final class OrderChangeResource extends Resource
                     {
                         throw ApiErrors.outcomeUnknown();
                     }
-                    call.reply(cancelled(call, cancelled, model.orderLists(), outcome.clusterTimeNs(), instrument));
+                    call.reply(cancelled(call, cancelled, model.orderLists(), outcome, instrument));
                 },
                 () ->
                 {
@@ -358,7 +362,7 @@ final class OrderChangeResource extends Resource
         final HttpCall call,
         final List<OrderState> orders,
         final OrderLists lists,
-        final long timeNs,
+        final Outcome outcome,
         final Instrument instrument)
     {
         final Map<Long, List<OrderState>> byList =
@@ -369,12 +373,12 @@ final class OrderChangeResource extends Resource
             final OrderListView list = lists.find(call.accountId(), order.orderListId());
             if (null == list)
             {
-                OrderJson.cancelled(call, json, order, timeNs, instrument, null);
+                OrderJson.cancelled(call, json, order, outcome, instrument, null);
             }
             else if (byList.get(list.orderListId()).get(0) == order)
             {
                 OrderListJson.cancelled(
-                    call, json, list, byList.get(list.orderListId()), timeNs, instrument, null);
+                    call, json, list, byList.get(list.orderListId()), outcome, instrument, null);
             }
         }
         return json.endArray();

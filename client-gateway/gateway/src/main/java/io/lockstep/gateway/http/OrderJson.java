@@ -56,6 +56,7 @@ final class OrderJson
         json.beginObject();
         identity(json, order, instrument, order.clientOrderId());
         json.field("transactTime", call.time(outcome.clusterTimeNs()));
+        duplicate(json, outcome);
         if (Detail.ACK != detail)
         {
             state(call, json, order, instrument);
@@ -84,22 +85,29 @@ final class OrderJson
         final HttpCall call,
         final JsonText json,
         final OrderState order,
-        final long transactTimeNs,
+        final Outcome outcome,
         final Instrument instrument,
         final String cancelId)
     {
         json.beginObject().field("origClientOrderId", order.clientOrderId());
         identity(json, order, instrument, null == cancelId ? order.clientOrderId() : cancelId);
-        json.field("transactTime", call.time(transactTimeNs));
+        json.field("transactTime", call.time(outcome.clusterTimeNs()));
+        duplicate(json, outcome);
         state(call, json, order, instrument);
         json.endObject();
+    }
+
+    /** Only a repeat has the field, so a first answer has Binance's fields alone. */
+    static JsonText duplicate(final JsonText json, final Outcome outcome)
+    {
+        return outcome.isDuplicate() ? json.field("duplicate", true) : json;
     }
 
     static JsonText amended(
         final HttpCall call, final Outcome outcome, final Instrument instrument, final String oldClientOrderId)
     {
         final OrderState order = outcome.order();
-        final JsonText json = new JsonText().beginObject()
+        final JsonText json = duplicate(new JsonText().beginObject(), outcome)
             .field("transactTime", call.time(outcome.clusterTimeNs()))
             .field("executionId", outcome.eventSeq())
             .name("amendedOrder").beginObject()

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.projection.Instrument;
@@ -63,13 +64,13 @@ final class OrderListJson
         final JsonText json,
         final OrderListView list,
         final List<OrderState> orders,
-        final long transactionTimeNs,
+        final Outcome outcome,
         final Instrument instrument,
         final String cancelId)
     {
-        begin(call, json, list, instrument, transactionTimeNs);
-        json.beginArray("orderReports");
-        orders.forEach((order) -> OrderJson.cancelled(call, json, order, transactionTimeNs, instrument, cancelId));
+        begin(call, json, list, instrument, outcome.clusterTimeNs());
+        OrderJson.duplicate(json, outcome).beginArray("orderReports");
+        orders.forEach((order) -> OrderJson.cancelled(call, json, order, outcome, instrument, cancelId));
         json.endArray().endObject();
     }
 

@@ -84,7 +84,7 @@ final class OrderListResource extends Resource
     {
         final JsonText json = new JsonText();
         OrderListJson.begin(call, json, list, instrument, outcome.clusterTimeNs());
-        json.beginArray("orderReports");
+        OrderJson.duplicate(json, outcome).beginArray("orderReports");
         for (final OrderState order : list.orders())
         {
             final Outcome ofOrder = Outcome.ofOrder(
@@ -101,6 +101,11 @@ final class OrderListResource extends Resource
         final HttpCall call, final NewOrderList command, final Outcome outcome, final Instrument instrument)
     {
         final JsonText json = new JsonText();
+        if (outcome.isDuplicate())
+        {
+            // The ids that the gateway has made up for this copy are not those of the list.
+            throw ApiErrors.outcomeUnknown();
+        }
         long orderId = outcome.order().orderId();
         OrderListJson.begin(
             call, json, orderId, command.terms().contingencyType(), false, "EXECUTING",
@@ -149,7 +154,7 @@ final class OrderListResource extends Resource
             new CancelOrderList(call.accountId(), instrument.instrumentId(), orderListId, clientListId);
         submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
         {
-            if (outcome.isDuplicate())
+            if (outcome.isRedundant())
             {
                 throw RejectTable.errorOf(
                     RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
@@ -180,7 +185,7 @@ final class OrderListResource extends Resource
             throw ApiErrors.outcomeUnknown();
         }
         final JsonText json = new JsonText();
-        OrderListJson.cancelled(call, json, list, list.orders(), outcome.clusterTimeNs(), instrument, cancelId);
+        OrderListJson.cancelled(call, json, list, list.orders(), outcome, instrument, cancelId);
         return json;
     }
 

@@ -78,7 +78,8 @@ final class OrderResource extends Resource
             call.reply(OrderJson.placed(call, outcome, fills, instrument, detail, referenceData())));
         submitThen(call, order, (outcome) ->
         {
-            if (outcome.isDuplicate() || RejectCode.DUPLICATE_CLIENT_ORDER_ID == outcome.reject())
+            final boolean isIdTaken = outcome.isRedundant() || RejectCode.DUPLICATE_CLIENT_ORDER_ID == outcome.reject();
+            if (isIdTaken && !order.mayReuseId())
             {
                 placeAgain(call, order, outcome, answer);
             }
@@ -90,23 +91,28 @@ final class OrderResource extends Resource
     }
 
     /**
-     * A client that has cancelled an order may use its id for the next one. A request that was made before the cancel
-     * is a late copy of the first, and gets the cancelled order.
+     * A client that has cancelled an order may use its id for the next one. A request that it signed before the cancel
+     * is a late retry of the first, and gets the cancelled order.
      */
     private void placeAgain(
         final HttpCall call, final NewOrder order, final Outcome first, final Consumer<Outcome> answer)
     {
         final NewOrder again = new NewOrder(order.terms(), order.trailingDelta(), true);
-        final Runnable asBefore = () -> whenApplied(call, order, RejectTable.Request.COMMAND, first, answer);
+        final Runnable send = () -> submitThen(call, again, RejectTable.Request.COMMAND, answer);
+        final Runnable asBefore = () -> rejectUnlessApplied(
+            call, again, () -> whenApplied(call, order, RejectTable.Request.COMMAND, first, answer), send);
         readThenOr(
             call,
             (model) ->
             {
                 final OrderState old = accountOf(model, call).order(order.requestId());
-                if (null != old && isCancelledByOwner(old) &&
-                    NANOSECONDS.toMillis(call.signedAtNs()) >= NANOSECONDS.toMillis(old.updateTimeNs()))
+                final boolean isNew = null != old && isCancelledByOwner(old) &&
+                    NANOSECONDS.toMillis(call.signedAtNs()) >=
+                    NANOSECONDS.toMillis(port().cancelSignedAtNs(call.accountId(), old.updateTimeNs()));
+                if (isNew)
                 {
-                    submitThen(call, again, RejectTable.Request.COMMAND, answer);
+                    submitThen(call, again, (outcome) -> whenApplied(
+                        call, again, RejectTable.Request.COMMAND, isIdStillTaken(outcome) ? first : outcome, answer));
                 }
                 else
                 {
@@ -114,6 +120,12 @@ final class OrderResource extends Resource
                 }
             },
             asBefore);
+    }
+
+    /** An earlier copy of the request may have found the order open. Its answer stands. */
+    private static boolean isIdStillTaken(final Outcome again)
+    {
+        return RejectCode.DUPLICATE_CLIENT_ORDER_ID == again.reject();
     }
 
     private static boolean isCancelledByOwner(final OrderState order)
@@ -163,10 +175,10 @@ final class OrderResource extends Resource
         final Instrument instrument = wanted.instrument();
         final CancelOrder command =
             new CancelOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
-        requireOrder(call, instrument.instrumentId(), name, wanted.restriction(), call::fail, () ->
+        requireOrder(call, command, instrument.instrumentId(), name, wanted.restriction(), call::fail, () ->
             submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
             {
-                if (outcome.isDuplicate())
+                if (outcome.isRedundant())
                 {
                     throw RejectTable.errorOf(
                         RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
@@ -184,7 +196,7 @@ final class OrderResource extends Resource
         if (OrderState.NO_LIST == order.orderListId())
         {
             OrderJson.cancelled(
-                call, json, order, outcome.clusterTimeNs(), wanted.instrument(), wanted.cancelId());
+                call, json, order, outcome, wanted.instrument(), wanted.cancelId());
             call.reply(json);
             return;
         }
@@ -198,7 +210,7 @@ final class OrderResource extends Resource
                     throw ApiErrors.outcomeUnknown();
                 }
                 OrderListJson.cancelled(
-                    call, json, list, list.orders(), outcome.clusterTimeNs(), wanted.instrument(), wanted.cancelId());
+                    call, json, list, list.orders(), outcome, wanted.instrument(), wanted.cancelId());
                 call.reply(json);
             },
             () ->

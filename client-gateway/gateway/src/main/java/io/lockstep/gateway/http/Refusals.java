@@ -237,7 +237,7 @@ final class Refusals
     {
         final OrderState other = null == account ? null : account.order(clientOrderId);
         return "newClientOrderId: " + clientOrderId + " is taken by " +
-            (null == other ? "another order" : "order " + other.orderId()) + ", which has other terms";
+            (null == other ? "another order" : "order " + other.orderId()) + ", which is open or has other terms";
     }
 
     private static String bestPrice(final Side side, final Instrument instrument, final ReadModel model)

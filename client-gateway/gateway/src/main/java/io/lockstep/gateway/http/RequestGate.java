@@ -97,6 +97,7 @@ public final class RequestGate
      * @param apiKey   that is named; null when there is none.
      * @param signer   finds out who has signed, or throws; asked only when the route needs it.
      * @param address  of the client; null when it is not held to limits.
+     * @param identity the bytes that are equal in all copies of the request; asked only when it sends a command.
      */
     public record NamedRequest(
         String method,
@@ -105,7 +106,8 @@ public final class RequestGate
         String timeUnit,
         String apiKey,
         Supplier<ApiKey> signer,
-        InetAddress address)
+        InetAddress address,
+        Supplier<byte[]> identity)
     {
     }
 
@@ -169,9 +171,8 @@ public final class RequestGate
             }
             else
             {
-                final ApiKey key = !route.isSigned() ? find(request.apiKey(), request.address()) : prove(
-                    request.apiKey(),
-                    SignedPayload.of(request.rawQuery(), request.body(), !request.hasJson()), request.address());
+                final ApiKey key =
+                    route.isSigned() ? prove(call, request) : find(request.apiKey(), request.address());
                 readParams(call.params(), request);
                 admit(call, route, key);
             }
@@ -197,6 +198,7 @@ public final class RequestGate
             measured.route(route);
             call.answerTimes(AnswerTimes.of(request.timeUnit()));
             request.params().forEach(call.params()::add);
+            call.signedBytes(request.identity());
             if (null != route.permission())
             {
                 admit(call, route, route.isSigned() ?
@@ -376,6 +378,13 @@ public final class RequestGate
             throw ApiErrors.badSignature();
         }
         return key;
+    }
+
+    private ApiKey prove(final HttpCall call, final RawRequest request)
+    {
+        final SignedPayload payload = SignedPayload.of(request.rawQuery(), request.body(), !request.hasJson());
+        call.signedBytes(payload::joined);
+        return prove(request.apiKey(), payload, request.address());
     }
 
     private void admit(final HttpCall call, final Router.Route route, final ApiKey key)

@@ -5,7 +5,9 @@ import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.RejectTable;
 import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.RejectRequest;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.ModelQuery;
@@ -23,6 +25,7 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -111,10 +114,35 @@ abstract class Resource
     final void submitThen(final HttpCall call, final ClusterCommand command, final Consumer<Outcome> reader)
     {
         if (!port.submit(
-            call.requester(), command, call.expiresAtUs(), (outcome) -> call.run(() -> reader.accept(outcome))))
+            call.requester(), command, call.requestKey(command), call.expiresAtUs(),
+            (outcome) -> call.run(() -> reader.accept(outcome))))
         {
             throw ApiErrors.busy(whyNot());
         }
+    }
+
+    /**
+     * Reject a command here, by the present state of an order. That state may differ for another copy of the request,
+     * so the cluster records the reject. If an earlier copy was applied, the command is sent after all, and gets that
+     * copy's verdict.
+     */
+    final void rejectUnlessApplied(
+        final HttpCall call, final ClusterCommand command, final Runnable reject, final Runnable send)
+    {
+        final RejectCode code =
+            command instanceof NewOrder ? RejectCode.DUPLICATE_CLIENT_ORDER_ID : RejectCode.UNKNOWN_ORDER;
+        submitThen(call, new RejectRequest(call.accountId(), call.requestKey(command), code), (outcome) ->
+        {
+            if (Outcome.Kind.REJECTED == outcome.kind())
+            {
+                reject.run();
+            }
+            else
+            {
+                requireApplied(outcome, RejectTable.Request.COMMAND);
+                send.run();
+            }
+        });
     }
 
     /**
@@ -123,6 +151,7 @@ abstract class Resource
      */
     final void requireOrder(
         final HttpCall call,
+        final ClusterCommand command,
         final int instrumentId,
         final OrderParams.OrderName name,
         final CancelRestriction restriction,
@@ -140,7 +169,8 @@ abstract class Resource
         {
             if (Outcome.Kind.REJECTED == outcome.kind())
             {
-                explain(call, query, outcome, RejectTable.Request.CANCEL, refuser);
+                rejectUnlessApplied(
+                    call, command, () -> explain(call, query, outcome, RejectTable.Request.CANCEL, refuser), next);
                 return;
             }
             requireApplied(outcome, RejectTable.Request.CANCEL);
@@ -151,7 +181,7 @@ abstract class Resource
             }
             catch (final ApiException ex)
             {
-                refuser.accept(ex);
+                rejectUnlessApplied(call, command, () -> refuser.accept(ex), next);
                 return;
             }
             next.run();
@@ -235,9 +265,24 @@ abstract class Resource
         }
         final HistoryPage<AccountTrade> trades =
             account.trades(HistoryQuery.ofOrder(order.instrumentId(), order.orderId()));
-        return !trades.isWhole() ? null : trades.entries().stream().map((trade) -> new FillReport(
-            trade.trade().tradeId(), trade.trade().price(), trade.trade().quantity(), trade.fee(),
-            trade.feeAssetId())).toList();
+        if (!trades.isWhole())
+        {
+            return null;
+        }
+        final List<FillReport> fills = new ArrayList<>();
+        long quantity = 0;
+        // The model may have fills that came after the order's report.
+        for (final AccountTrade fill : trades.entries())
+        {
+            quantity += fill.trade().quantity();
+            if (quantity <= order.cumQuantity())
+            {
+                fills.add(new FillReport(
+                    fill.trade().tradeId(), fill.trade().price(), fill.trade().quantity(), fill.fee(),
+                    fill.feeAssetId()));
+            }
+        }
+        return quantity < order.cumQuantity() ? null : fills;
     }
 
     final Instrument mandatoryInstrument(final HttpCall call)

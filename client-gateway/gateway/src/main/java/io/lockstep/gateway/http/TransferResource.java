@@ -143,6 +143,10 @@ final class TransferResource extends Resource
             .field("amount", movement.amount(), asset.scale())
             .field("duplicate", outcome.isDuplicate())
             .field("event_seq", outcome.eventSeq());
+        if (null != outcome.withdrawalStatus())
+        {
+            json.field("withdrawal_status", outcome.withdrawalStatus().name());
+        }
         if (OrderState.NONE != outcome.available())
         {
             json.field("avail", outcome.available(), asset.scale())

@@ -3,6 +3,7 @@ package io.lockstep.gateway.security;
 import io.lockstep.gateway.ApiErrors;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * The bytes that a client has signed: the raw query without its signature, then the raw body without it, nothing
@@ -37,6 +38,18 @@ public record SignedPayload(byte[] query, byte[] body, String signature)
         final String inForm = signatureOf(rawForm);
         return new SignedPayload(
             latin(queryWithout), latin(withoutSignature(rawForm)), null == inQuery ? inForm : inQuery);
+    }
+
+    /**
+     * The query and the body as the signature covers them.
+     *
+     * @return a new array.
+     */
+    public byte[] joined()
+    {
+        final byte[] bytes = Arrays.copyOf(query, query.length + body.length);
+        System.arraycopy(body, 0, bytes, query.length, body.length);
+        return bytes;
     }
 
     /**

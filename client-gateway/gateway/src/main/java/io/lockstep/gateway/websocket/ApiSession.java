@@ -76,7 +76,14 @@ final class ApiSession
             }
         });
         return new NamedRequest(method.httpMethod(), method.path(), params, timeUnit,
-            text(message, API_KEY), () -> prove(message), address);
+            text(message, API_KEY), () -> prove(message), address, () -> identity(message));
+    }
+
+    /** A session's requests have no signature. Their ids tell two equal orders of one millisecond apart. */
+    private static byte[] identity(final ClientMessage message)
+    {
+        final String id = message.named().containsKey(SIGNATURE) ? "" : " " + message.id();
+        return (signedText(message) + id).getBytes(StandardCharsets.UTF_8);
     }
 
     private ApiKey prove(final ClientMessage message)
@@ -97,7 +104,7 @@ final class ApiSession
     }
 
     /** What is signed are all parameters but the signature, as they were sent, by name. */
-    private ApiKey proveSigned(final ClientMessage message)
+    private static String signedText(final ClientMessage message)
     {
         final StringBuilder payload = new StringBuilder();
         new TreeMap<>(message.named()).forEach((name, value) ->
@@ -107,12 +114,17 @@ final class ApiSession
                 payload.append(0 == payload.length() ? "" : "&").append(name).append('=').append(value.text());
             }
         });
+        return payload.toString();
+    }
+
+    private ApiKey proveSigned(final ClientMessage message)
+    {
         if (null == text(message, API_KEY))
         {
             throw ApiErrors.mandatory(API_KEY);
         }
         return gate.prove(text(message, API_KEY), new SignedPayload(
-            payload.toString().getBytes(StandardCharsets.UTF_8), new byte[0], text(message, SIGNATURE)), address);
+            signedText(message).getBytes(StandardCharsets.UTF_8), new byte[0], text(message, SIGNATURE)), address);
     }
 
     private static String text(final ClientMessage message, final String name)

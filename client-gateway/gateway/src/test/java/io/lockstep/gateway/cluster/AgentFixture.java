@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.OrderRequest;
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
@@ -191,7 +192,7 @@ abstract class AgentFixture
         }
 
         @Override
-        public long send(final ClusterCommand command)
+        public long send(final ClusterCommand command, final RequestKey key)
         {
             if (null != failure)
             {

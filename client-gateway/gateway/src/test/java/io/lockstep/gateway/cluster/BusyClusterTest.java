@@ -152,7 +152,7 @@ class BusyClusterTest extends AgentFixture
 
     private boolean submit(final Lane lane, final long clientId, final ClusterCommand command)
     {
-        return agent.submit(new Requester(lane, clientId), command, FOREVER, outcomes::add);
+        return agent.submit(new Requester(lane, clientId), command, null, FOREVER, outcomes::add);
     }
 
     private ModelQuery slowRead(final Lane lane)

@@ -248,23 +248,10 @@ class ClusterAgentTest extends AgentFixture
     }
 
     @Test
-    void shouldAnswerFromTheStreamWhenNoAnswerCameButTheOrderDid()
+    void shouldNotTakeAnEarlierOrderOfThatIdAndTermsForTheAnswer()
     {
         ready();
-        agent.submit(ORDER, FOREVER, outcomes::add);
-        agent.doWork();
         script.limit(9, 1001, Side.SELL, TimeInForce.GTC, 5_000_000, 10_000, "c1");
-        agent.doWork();
-        agent.listener().onOutcomeUnknown(link.lastId, NewOrderEncoder.TEMPLATE_ID);
-        assertEquals(Kind.APPLIED, only().kind());
-        assertEquals(9, only().order().orderId());
-    }
-
-    @Test
-    void shouldNotTakeAnotherOrderOfThatIdForTheAnswer()
-    {
-        ready();
-        script.limit(9, 1001, Side.SELL, TimeInForce.GTC, 5_000_000, 9_999, "c1");
         agent.submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         agent.listener().onOutcomeUnknown(link.lastId, NewOrderEncoder.TEMPLATE_ID);

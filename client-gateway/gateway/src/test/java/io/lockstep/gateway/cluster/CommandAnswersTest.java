@@ -5,13 +5,10 @@ import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
-import io.lockstep.gateway.cluster.Outcome.Kind;
 import io.lockstep.projection.OrderState;
-import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.OrderStatus;
-import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
@@ -41,46 +38,6 @@ class CommandAnswersTest extends AgentFixture
         assertEquals("replacement-10", only().order().clientOrderId());
         assertEquals(1, only().fills().size());
         assertEquals(SelfTradePrevention.EXPIRE_TAKER, only().order().selfTradePrevention());
-    }
-
-    @Test
-    void shouldAnswerAReplacementFromTheStreamWhenNoAnswerCame()
-    {
-        ready();
-        script.limit(9, 1001, Side.SELL, TimeInForce.GTC, 5_000_000, 10_000, "c1");
-        agent.submit(REPLACEMENT, FOREVER, outcomes::add);
-        agent.doWork();
-        final long correlationId = link.lastId;
-        script.replaced(10, 9, 1001, Side.SELL, TimeInForce.GTC, 5_100_000, 20_000);
-        agent.doWork();
-        agent.listener().onOutcomeUnknown(correlationId, 22);
-        assertEquals(Kind.APPLIED, only().kind());
-        assertEquals(10, only().order().orderId());
-    }
-
-    @Test
-    void shouldNotTakeTheReplacementOfAnotherOrderForTheAnswer()
-    {
-        ready();
-        script.limit(8, 1001, Side.SELL, TimeInForce.GTC, 5_000_000, 10_000, "c0")
-            .replaced(10, 8, 1001, Side.SELL, TimeInForce.GTC, 5_100_000, 20_000);
-        agent.submit(REPLACEMENT, FOREVER, outcomes::add);
-        agent.doWork();
-        agent.listener().onOutcomeUnknown(link.lastId, 22);
-        assertEquals(Kind.UNKNOWN, only().kind());
-    }
-
-    @Test
-    void shouldNotTakeAnOrderWithOtherTermsForTheAnswer()
-    {
-        ready();
-        script.waiting(9, 1001, Side.SELL, OrderType.STOP_LOSS_LIMIT, TimeInForce.GTC, 5_000_000, 10_000, 4_900_000);
-        final OrderRequest wanted = order("waiting-9").orderType(OrderType.STOP_LOSS_LIMIT).price(5_000_000)
-            .quantity(10_000).stopPrice(4_900_001);
-        agent.submit(new NewOrder(wanted, 0, false), FOREVER, outcomes::add);
-        agent.doWork();
-        agent.listener().onOutcomeUnknown(link.lastId, NewOrderEncoder.TEMPLATE_ID);
-        assertEquals(Kind.UNKNOWN, only().kind());
     }
 
     @Test

@@ -159,7 +159,7 @@ class AncestorAndAdminTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), 10_000_000_000_000L, 5, true, 0, 0,
-            0);
+            0, false, null);
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"r-1\",\"user_id\":1002,\"asset\":\"USDT\"," +
             "\"amount\":\"100000.00000000\",\"duplicate\":true,\"event_seq\":10,\"avail\":\"100000.00000000\"," +
@@ -186,7 +186,7 @@ class AncestorAndAdminTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), OrderState.NONE, OrderState.NONE,
-            false, -2, 640, 0);
+            false, -2, 640, 0, false, null);
         final String admin = "/api/v1/admin/";
         assertOk(http.json(admin + "assets", "{\"assetId\":3,\"code\":\"ETH\",\"scale\":8}", http.admin));
         assertOk(http.json(admin + "accounts", "{\"accountId\":5}", http.admin));

@@ -88,7 +88,7 @@ class ExchangeRatesTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.REJECTED, RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS, null, 10, 1_700_000_003_000_000_000L, null,
-            List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0, 5);
+            List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0, 5, false, null);
         final HttpResponse<String> refused = signed("POST", "/api/v3/order", ORDER);
         assertError(429, -1015, refused);
         assertTrue(refused.body().contains("current limit is 5 orders per 10 SECOND."), refused.body());

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.client.RecordedClient;
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
@@ -54,6 +55,13 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
         {
             return false;
         }
+        if (command instanceof ClusterCommand.RejectRequest reject)
+        {
+            // This cluster remembers no verdicts, so the gateway's own reject always stands.
+            thread.execute(() -> listener.accept(new Outcome(
+                Outcome.Kind.REJECTED, reject.code(), null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null)));
+            return true;
+        }
         commands.add(command);
         thread.execute(() -> listener.accept(answer.apply(command)));
         return true;
@@ -63,6 +71,7 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
     public boolean submit(
         final Requester requester,
         final ClusterCommand command,
+        final RequestKey key,
         final long expiresAtUs,
         final Consumer<Outcome> listener)
     {

@@ -58,7 +58,7 @@ class MoneyAndChangesTest
     {
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), available, held, false, 0, 0,
-            affectedOrders);
+            affectedOrders, false, null);
     }
 
     /** The next request is parsed with what these commands change. */

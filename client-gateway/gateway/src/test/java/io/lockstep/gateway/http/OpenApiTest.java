@@ -174,7 +174,7 @@ class OpenApiTest
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, script.eventSeq(), 1_700_000_000_002_000_000L, order,
             List.of(new FillReport(1, PRICE, 10_000, 5, EventScript.USDT)), 100, 5, false, 7, 640,
-            isMassCancel ? 1 : 0);
+            isMassCancel ? 1 : 0, false, null);
     }
 
     private HttpResponse<String> ask(final Operation operation, final String query)

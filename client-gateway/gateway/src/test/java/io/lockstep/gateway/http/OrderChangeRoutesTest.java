@@ -251,7 +251,7 @@ class OrderChangeRoutesTest
     {
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, eventSeq, 1_700_000_000_002_000_000L, null, List.of(),
-            OrderState.NONE, OrderState.NONE, false, 0, 0, affectedOrders);
+            OrderState.NONE, OrderState.NONE, false, 0, 0, affectedOrders, false, null);
     }
 
     @Test

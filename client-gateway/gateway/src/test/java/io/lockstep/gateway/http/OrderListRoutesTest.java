@@ -345,7 +345,7 @@ class OrderListRoutesTest
                 .closed(12, ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.MASS_CANCEL, 0, 0, 1_000_000);
             return new Outcome(
                 Outcome.Kind.APPLIED, RejectCode.NONE, null, script.eventSeq(), 1_700_000_000_002_000_000L, null,
-                List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0, 3);
+                List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0, 3, false, null);
         };
         final JsonNode cancelled = ok(http.signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT", http.alice));
         assertEquals(2, cancelled.size(), cancelled::toString);

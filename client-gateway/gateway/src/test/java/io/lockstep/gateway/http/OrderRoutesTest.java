@@ -347,6 +347,6 @@ class OrderRoutesTest
     {
         return new Outcome(
             Outcome.Kind.REJECTED, reject, null, 10, 0, null, List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0,
-            0);
+            0, false, null);
     }
 }

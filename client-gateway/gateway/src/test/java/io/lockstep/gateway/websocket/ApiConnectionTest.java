@@ -99,7 +99,7 @@ class ApiConnectionTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.REJECTED, RejectCode.INSUFFICIENT_BALANCE, null, 7, 0, null, List.of(), OrderState.NONE,
-            OrderState.NONE, false, 0, 0, 0);
+            OrderState.NONE, false, 0, 0, 0, false, null);
         final String answer = client.askSigned("order.place", ORDER, http.alice);
         assertTrue(answer.startsWith("{\"id\":1,\"status\":400,\"error\":{\"code\":-2010,\"msg\":" +
             "\"Account has insufficient balance for requested action.\",\"detail\":\"the order needs "), answer);
