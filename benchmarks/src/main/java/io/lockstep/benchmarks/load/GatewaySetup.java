@@ -142,7 +142,7 @@ final class GatewaySetup implements AccountSetup
 
     private Map<String, String> post(final RequestSigner signer, final String path, final String params)
     {
-        final String body = signer.sign(params + "&timestamp=" + System.currentTimeMillis());
+        final String body = signer.signPost(path, params + "&timestamp=" + System.currentTimeMillis());
         final HttpRequest request = HttpRequest.newBuilder(url.resolve(path))
             .timeout(TIMEOUT)
             .header("X-MBX-APIKEY", signer.key())

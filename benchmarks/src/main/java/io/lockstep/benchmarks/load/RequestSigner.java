@@ -47,7 +47,17 @@ final class RequestSigner
      */
     String sign(final String params)
     {
-        return params + "&signature=" +
-            HexFormat.of().formatHex(mac.doFinal(params.getBytes(StandardCharsets.ISO_8859_1)));
+        return params + "&signature=" + hex(params);
+    }
+
+    /** The form with a route signature behind it, for a POST without a query. */
+    String signPost(final String path, final String form)
+    {
+        return form + "&routeSignature=" + hex(String.join("\n", "lockstep-route", "POST", path, "", form));
+    }
+
+    private String hex(final String text)
+    {
+        return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 }

@@ -241,6 +241,19 @@ public final class ApiErrors
     }
 
     /**
+     * A route signature that is not of this request and key, or another kind where the key requires one.
+     *
+     * @return the error.
+     */
+    public static ApiException badRouteSignature()
+    {
+        return badRequest(
+            -1022, "Signature for this request is not valid.",
+            "routeSignature: must sign lockstep-route, the method, the path and the raw query without it, each " +
+            "ended by a line feed, then the raw body; a key with requireRouteSignature takes no other signature");
+    }
+
+    /**
      * An account that is not the key's.
      *
      * @return the error.

@@ -81,12 +81,22 @@ record ApiKey(String key, String secret)
      */
     String sign(final String params)
     {
+        return params + "&signature=" + mac(params);
+    }
+
+    /** The form with a route signature behind it, for a POST without a query. */
+    String signPost(final String path, final String form)
+    {
+        return form + "&routeSignature=" + mac("lockstep-route\nPOST\n" + path + "\n\n" + form);
+    }
+
+    private String mac(final String text)
+    {
         try
         {
             final Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
-            return params + "&signature=" +
-                HexFormat.of().formatHex(mac.doFinal(params.getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         }
         catch (final GeneralSecurityException ex)
         {

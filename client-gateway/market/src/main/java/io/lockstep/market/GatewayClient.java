@@ -103,9 +103,10 @@ final class GatewayClient
      */
     ApiKey createKey(final long accountId) throws IOException
     {
-        final String body = admin.sign("accountId=" + accountId +
+        final String path = "/api/v1/admin/api-keys";
+        final String body = admin.signPost(path, "accountId=" + accountId +
             "&permissions=READ,TRADE&clientOrderIdRule=BINANCE&timestamp=" + System.currentTimeMillis());
-        final HttpResponse<byte[]> response = send(HttpRequest.newBuilder(url.resolve("/api/v1/admin/api-keys"))
+        final HttpResponse<byte[]> response = send(HttpRequest.newBuilder(url.resolve(path))
             .header("X-MBX-APIKEY", admin.key())
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(body)));

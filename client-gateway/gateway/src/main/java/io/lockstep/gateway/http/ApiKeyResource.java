@@ -2,6 +2,9 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.security.AddressList;
 import io.lockstep.gateway.security.ApiKey;
@@ -20,13 +23,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 
 /** The API keys of this gateway, for an administrator's key. */
-final class ApiKeyResource
+final class ApiKeyResource extends Resource
 {
     private static final String PATH = "/api/v1/admin/api-keys";
     private static final long MAX_ID = (1L << 53) - 1;
     private static final String ANYWHERE = "ANY";
     private static final String ID_RULE = "clientOrderIdRule";
-    private static final List<String> OPTIONS = List.of("addresses", ID_RULE);
+    private static final String ROUTE_SIGNATURE = "requireRouteSignature";
+    private static final List<String> OPTIONS = List.of("addresses", ID_RULE, ROUTE_SIGNATURE);
 
     private final ApiKeyFile keys;
     private final Executor fileExecutor;
@@ -37,8 +41,9 @@ final class ApiKeyResource
         JsonText make() throws IOException;
     }
 
-    ApiKeyResource(final ApiKeyFile keys, final Executor fileExecutor)
+    ApiKeyResource(final ClusterPort port, final ApiKeyFile keys, final Executor fileExecutor)
     {
+        super(port);
         this.keys = keys;
         this.fileExecutor = fileExecutor;
     }
@@ -78,7 +83,7 @@ final class ApiKeyResource
         {
             throw ApiErrors.invalid("accountId", "READ and TRADE need an account");
         }
-        change(call, () ->
+        whenAccountExists(call, accountId, () -> change(call, () ->
         {
             if (null == publicKey)
             {
@@ -90,6 +95,40 @@ final class ApiKeyResource
                 throw badPublicKey();
             }
             return write(new JsonText().beginObject().field("apiKey", created), keys.find(created)).endObject();
+        }));
+    }
+
+    /** A key made ahead of its account would belong to whichever customer gets that id. */
+    private void whenAccountExists(final HttpCall call, final long accountId, final Runnable next)
+    {
+        if (ApiKey.NO_ACCOUNT == accountId)
+        {
+            next.run();
+            return;
+        }
+        readThen(call, (model) ->
+        {
+            if (null != model.account(accountId))
+            {
+                next.run();
+                return;
+            }
+            // Another session may just have created it. After any answer of the cluster, a read includes that.
+            submitThen(call, new QueryOrder(accountId, 1, 1, null), (outcome) ->
+            {
+                if (Outcome.Kind.APPLIED != outcome.kind() && Outcome.Kind.REJECTED != outcome.kind())
+                {
+                    throw ApiErrors.busy("the exchange has not said whether account " + accountId + " exists");
+                }
+                readThen(call, (current) ->
+                {
+                    if (null == current.account(accountId))
+                    {
+                        throw ApiErrors.invalid("accountId", "no account has the id " + accountId);
+                    }
+                    next.run();
+                });
+            });
         });
     }
 
@@ -187,8 +226,11 @@ final class ApiKeyResource
     {
         final AddressList addresses = params.has("addresses") ? addresses(params) : null;
         final ClientOrderIdRule rule = params.has(ID_RULE) ? clientOrderIdRule(params.mandatory(ID_RULE)) : null;
+        final Boolean isRequired = params.has(ROUTE_SIGNATURE) ? params.optionalBoolean(ROUTE_SIGNATURE) : null;
         return (old) -> new KeyOptions(
-            null == addresses ? old.addresses() : addresses, null == rule ? old.clientOrderIdRule() : rule);
+            null == addresses ? old.addresses() : addresses,
+            null == rule ? old.clientOrderIdRule() : rule,
+            null == isRequired ? old.requiresRouteSignature() : isRequired);
     }
 
     private static ClientOrderIdRule clientOrderIdRule(final String name)
@@ -237,7 +279,8 @@ final class ApiKeyResource
         key.addresses().texts().forEach(json::value);
         return json.endArray()
             .field("signature", key.hasPublicKey() ? "ED25519" : "HMAC")
-            .field(ID_RULE, key.clientOrderIdRule().name());
+            .field(ID_RULE, key.clientOrderIdRule().name())
+            .field(ROUTE_SIGNATURE, key.requiresRouteSignature());
     }
 
     private static Permission permissionOf(final String name)

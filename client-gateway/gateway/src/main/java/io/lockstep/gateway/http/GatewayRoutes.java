@@ -65,7 +65,8 @@ public final class GatewayRoutes
         new AncestorResource(port, clientOrderIds, history).addTo(router);
         new TransferResource(port).addTo(router);
         new AdminResource(port).addTo(router);
-        new ApiKeyResource(keys, fileExecutor).addTo(router);
+        new CreationResource(port).addTo(router);
+        new ApiKeyResource(port, keys, fileExecutor).addTo(router);
         new AdminChangeResource(port).addTo(router);
         return new RequestGate(router, keys, meter, port::isBusy, epochMicros);
     }

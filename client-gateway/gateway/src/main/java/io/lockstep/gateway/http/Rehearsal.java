@@ -88,7 +88,7 @@ public final class Rehearsal implements ClusterPort
 
     private void send(final String method, final String query)
     {
-        final byte[] signature = key.sign(SignedPayload.of(query, new byte[0], true));
+        final byte[] signature = key.sign(SignedPayload.of(method, "/api/v3/order", query, new byte[0], true));
         channel.writeInbound(ByteBufUtil.writeAscii(
             channel.alloc(),
             method + " /api/v3/order?" + query + "&signature=" + HexFormat.of().formatHex(signature) +

@@ -70,6 +70,11 @@ public final class RequestGate
         byte[] body,
         InetAddress address)
     {
+        SignedPayload signedPayload()
+        {
+            return SignedPayload.of(method, path, rawQuery, body, !hasJson());
+        }
+
         boolean hasJson()
         {
             int at = 0;
@@ -369,20 +374,13 @@ public final class RequestGate
     public ApiKey prove(final String apiKey, final SignedPayload payload, final InetAddress address)
     {
         final ApiKey key = find(apiKey, address);
-        if (null == payload.signature())
-        {
-            throw ApiErrors.unsigned();
-        }
-        if (!key.verifies(payload, payload.signature()))
-        {
-            throw ApiErrors.badSignature();
-        }
+        key.authenticate(payload);
         return key;
     }
 
     private ApiKey prove(final HttpCall call, final RawRequest request)
     {
-        final SignedPayload payload = SignedPayload.of(request.rawQuery(), request.body(), !request.hasJson());
+        final SignedPayload payload = request.signedPayload();
         call.signedBytes(payload::joined);
         return prove(request.apiKey(), payload, request.address());
     }

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.security;
 
+import io.lockstep.gateway.ApiErrors;
+
 import java.net.InetAddress;
 import java.util.EnumSet;
 import java.util.Set;
@@ -97,7 +99,28 @@ public final class ApiKey
      */
     public boolean verifies(final SignedPayload payload, final String signature)
     {
-        return credential.verifies(payload, signature);
+        return !payload.mimicsRoute() && credential.verifies(payload, signature);
+    }
+
+    /**
+     * Throw unless a payload has a valid signature of this key, in a scheme that the key accepts.
+     *
+     * @param payload with its signature.
+     */
+    public void authenticate(final SignedPayload payload)
+    {
+        if (null == payload.signature())
+        {
+            throw ApiErrors.unsigned();
+        }
+        if (requiresRouteSignature() && !payload.coversRoute())
+        {
+            throw ApiErrors.badRouteSignature();
+        }
+        if (!verifies(payload, payload.signature()))
+        {
+            throw payload.coversRoute() ? ApiErrors.badRouteSignature() : ApiErrors.badSignature();
+        }
     }
 
     /**
@@ -153,6 +176,11 @@ public final class ApiKey
     public ClientOrderIdRule clientOrderIdRule()
     {
         return options.clientOrderIdRule();
+    }
+
+    public boolean requiresRouteSignature()
+    {
+        return options.requiresRouteSignature();
     }
 
     KeyOptions options()

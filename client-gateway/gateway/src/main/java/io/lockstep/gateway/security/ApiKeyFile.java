@@ -44,7 +44,7 @@ public final class ApiKeyFile
     private static final Logger LOGGER = LoggerFactory.getLogger(ApiKeyFile.class);
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final Pattern NAME = Pattern.compile(
-        "(?i:key)\\.(.+)\\.((?i)secret|ed25519|account|permissions|addresses|clientOrderIdRule)");
+        "(?i:key)\\.(.+)\\.((?i)secret|ed25519|account|permissions|addresses|clientOrderIdRule|requireRouteSignature)");
     private static final Rule<Long> ACCOUNT = Rule.number(0, Long.MAX_VALUE, "");
     private static final Rule<Set<Permission>> PERMISSIONS =
         Rule.of("one or more of READ, TRADE, CASHIER, ADMIN", ApiKeyFile::permissionsOf);
@@ -54,6 +54,8 @@ public final class ApiKeyFile
         Rule.of(AddressList.RULE, (text) -> AddressList.of(List.of(text.split(",", -1))));
     private static final Rule<ClientOrderIdRule> ID_RULE =
         Rule.of(ClientOrderIdRule.CHOICES, (text) -> ClientOrderIdRule.named(text.toUpperCase(Locale.ROOT)));
+    private static final Rule<Boolean> FLAG = Rule.of(
+        "true or false", (text) -> Map.of("true", true, "false", false).get(text.toLowerCase(Locale.ROOT)));
     private static final char[] ALPHABET =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789".toCharArray();
     private static final int KEY_LENGTH = 64;
@@ -94,8 +96,8 @@ public final class ApiKeyFile
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.refusal(
-                    "must be key.<apiKey>.secret, .ed25519, .account, .permissions, .addresses or .clientOrderIdRule");
+                throw entry.refusal("must be key.<apiKey>.secret, .ed25519, .account, .permissions, .addresses, " +
+                    ".clientOrderIdRule or .requireRouteSignature");
             }
             partsByKey.computeIfAbsent(name.group(1), (key) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -362,7 +364,8 @@ public final class ApiKeyFile
             prefix + ".permissions=" + permissions +
             (key.addresses().texts().isEmpty() ? "" : prefix + ".addresses=" + key.addresses()) +
             (ClientOrderIdRule.IDEMPOTENT == key.clientOrderIdRule() ?
-            "" : prefix + ".clientOrderIdRule=" + key.clientOrderIdRule()) + '\n';
+            "" : prefix + ".clientOrderIdRule=" + key.clientOrderIdRule()) +
+            (key.requiresRouteSignature() ? prefix + ".requireRouteSignature=true" : "") + '\n';
     }
 
     /** Replaces the file at once, or not at all. A link stays one. */
@@ -398,7 +401,8 @@ public final class ApiKeyFile
             valueOf(parts.get("permissions"), PERMISSIONS, Set.of()),
             new KeyOptions(
             valueOf(parts.get("addresses"), ADDRESSES, AddressList.ANYWHERE),
-            valueOf(parts.get("clientorderidrule"), ID_RULE, ClientOrderIdRule.IDEMPOTENT)));
+            valueOf(parts.get("clientorderidrule"), ID_RULE, ClientOrderIdRule.IDEMPOTENT),
+            valueOf(parts.get("requireroutesignature"), FLAG, false)));
     }
 
     private static Credential credentialOf(

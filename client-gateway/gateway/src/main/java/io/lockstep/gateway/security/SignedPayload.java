@@ -6,38 +6,57 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The bytes that a client has signed: the raw query without its signature, then the raw body without it, nothing
- * between them and nothing decoded. All placements that clients use come out of this one rule. Immutable.
+ * The bytes that a client has signed, undecoded and without the signature itself. Immutable. There are two schemes:
+ * <ul>
+ * <li>{@code signature}, Binance's, covers the query and then the body;</li>
+ * <li>{@code routeSignature} covers a tag, the method, the path and the query, each ended by a line feed, and then the
+ * body. A request line has no line feed, so the framing is unambiguous.</li>
+ * </ul>
  *
- * @param query     raw bytes of the query without the signature.
- * @param body      raw bytes of the body without the signature.
- * @param signature as it was sent, or null when the request is not signed.
+ * @param query       the signed bytes before the body.
+ * @param body        raw bytes of the body without the signature.
+ * @param signature   as it was sent, or null when the request is not signed.
+ * @param coversRoute whether it is a route signature.
  */
-public record SignedPayload(byte[] query, byte[] body, String signature)
+public record SignedPayload(byte[] query, byte[] body, String signature, boolean coversRoute)
 {
-    private static final String NAME = "signature=";
+    private static final String PLAIN = "signature";
+    private static final String ROUTE = "routeSignature";
+    private static final String ROUTE_TAG = "lockstep-route\n";
+
+    /** A payload in Binance's scheme. */
+    public SignedPayload(final byte[] query, final byte[] body, final String signature)
+    {
+        this(query, body, signature, false);
+    }
 
     /**
-     * Take the signature out of a request.
+     * Take a signature of either scheme out of an HTTP request.
      *
+     * @param method   as received.
+     * @param path     as received.
      * @param rawQuery what follows the question mark, as received; may be empty.
      * @param rawBody  as received; may be empty.
      * @param isForm   whether the body is a form, which can hold a signature; a JSON body is signed as it is.
      * @return the payload.
      */
-    public static SignedPayload of(final String rawQuery, final byte[] rawBody, final boolean isForm)
+    public static SignedPayload of(
+        final String method, final String path, final String rawQuery, final byte[] rawBody, final boolean isForm)
     {
-        final String queryWithout = withoutSignature(rawQuery);
-        final String inQuery = signatureOf(rawQuery);
-        if (!isForm)
+        final String form = isForm ? new String(rawBody, StandardCharsets.ISO_8859_1) : "";
+        final String plain = signatureOf(PLAIN, rawQuery, form);
+        final String route = signatureOf(ROUTE, rawQuery, form);
+        final String query = withoutSignature(rawQuery);
+        final byte[] body = isForm ? latin(withoutSignature(form)) : rawBody;
+        if (null == route)
         {
-            return new SignedPayload(latin(queryWithout), rawBody, inQuery);
+            return new SignedPayload(latin(query), body, plain);
         }
-
-        final String rawForm = new String(rawBody, StandardCharsets.ISO_8859_1);
-        final String inForm = signatureOf(rawForm);
-        return new SignedPayload(
-            latin(queryWithout), latin(withoutSignature(rawForm)), null == inQuery ? inForm : inQuery);
+        if (null != plain)
+        {
+            throw ApiErrors.notRequired(PLAIN, "send signature or routeSignature, not both");
+        }
+        return new SignedPayload(latin(ROUTE_TAG + method + '\n' + path + '\n' + query + '\n'), body, route, true);
     }
 
     /**
@@ -60,7 +79,26 @@ public record SignedPayload(byte[] query, byte[] body, String signature)
      */
     public static String withoutSignature(final String raw)
     {
-        final int start = find(raw);
+        return without(ROUTE, without(PLAIN, raw));
+    }
+
+    /**
+     * Binance's scheme signs arbitrary bytes, so the text of a route signature could be sent as its body. Reserving the
+     * tag keeps the two schemes disjoint.
+     */
+    boolean mimicsRoute()
+    {
+        boolean mimics = !coversRoute && query.length + body.length >= ROUTE_TAG.length();
+        for (int i = 0; mimics && i < ROUTE_TAG.length(); i++)
+        {
+            mimics = ROUTE_TAG.charAt(i) == (i < query.length ? query[i] : body[i - query.length]);
+        }
+        return mimics;
+    }
+
+    private static String without(final String name, final String raw)
+    {
+        final int start = find(name, raw, 0);
         if (start < 0)
         {
             return raw;
@@ -73,30 +111,37 @@ public record SignedPayload(byte[] query, byte[] body, String signature)
         return raw.substring(0, start) + raw.substring(separator + 1);
     }
 
-    private static String signatureOf(final String raw)
+    private static String signatureOf(final String name, final String query, final String form)
     {
-        final int start = find(raw);
+        final String inQuery = valueOf(name, query);
+        final String inForm = valueOf(name, form);
+        return null == inQuery ? inForm : inQuery;
+    }
+
+    private static String valueOf(final String name, final String raw)
+    {
+        final int start = find(name, raw, 0);
         if (start < 0)
         {
             return null;
         }
-        final int separator = raw.indexOf('&', start);
-        final String value = raw.substring(start + NAME.length(), separator < 0 ? raw.length() : separator);
-        if (separator >= 0 && find(raw.substring(separator)) >= 0)
+        if (find(name, raw, start + 1) >= 0)
         {
-            throw ApiErrors.repeated("signature");
+            throw ApiErrors.repeated(name);
         }
+        final int separator = raw.indexOf('&', start);
+        final String value = raw.substring(start + name.length() + 1, separator < 0 ? raw.length() : separator);
         return value.isEmpty() ? null : value;
     }
 
-    private static int find(final String raw)
+    private static int find(final String name, final String raw, final int from)
     {
-        if (raw.startsWith(NAME))
+        int at = raw.indexOf(name, from);
+        while (at >= 0 && !((0 == at || '&' == raw.charAt(at - 1)) && raw.startsWith("=", at + name.length())))
         {
-            return 0;
+            at = raw.indexOf(name, at + 1);
         }
-        final int at = raw.indexOf("&" + NAME);
-        return at < 0 ? -1 : at + 1;
+        return at;
     }
 
     private static byte[] latin(final String text)

@@ -2,12 +2,14 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -65,12 +67,44 @@ class ApiKeysTest
         assertEquals(5, http.keys.size());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"READ,TRADE", "ADMIN", "CASHIER"})
+    void shouldMakeNoKeyForAnAccountThatDoesNotExist(final String permissions)
+    {
+        final String query = "accountId=77&permissions=" + permissions;
+        assertError(503, -1001, http.signed("POST", PATH, query, http.admin));
+        http.cluster.answer = (command) -> OrderRoutesTest.rejected(RejectCode.UNKNOWN_ACCOUNT);
+        final HttpResponse<String> refused = http.signed("POST", PATH, query, http.admin);
+        assertError(400, -1130, refused);
+        assertTrue(refused.body().contains("no account has the id 77"), refused.body());
+        assertEquals(4, http.keys.size());
+    }
+
+    @Test
+    void shouldMakeAKeyForAnAccountThatTheModelHasNotSeenYet()
+    {
+        http.cluster.answer = (command) ->
+        {
+            http.cluster.script.account(77);
+            return OrderRoutesTest.rejected(RejectCode.UNKNOWN_ORDER);
+        };
+        assertEquals(200, http.signed("POST", PATH, "accountId=77&permissions=READ", http.admin).statusCode());
+    }
+
+    @Test
+    void shouldMakeAKeyWithoutAnAccountWhileTheClusterIsAway()
+    {
+        http.cluster.isFull = true;
+        assertEquals(200, http.signed("POST", PATH, "accountId=0&permissions=ADMIN", http.admin).statusCode());
+    }
+
     @Test
     void shouldListKeysWithoutTheirSecrets()
     {
         final String all = http.signed("GET", PATH, "", http.admin).body();
         assertTrue(all.contains("{\"apiKey\":\"alice\",\"accountId\":1001,\"permissions\":[\"READ\",\"TRADE\"]," +
-            "\"addresses\":[],\"signature\":\"HMAC\",\"clientOrderIdRule\":\"IDEMPOTENT\"}"), all);
+            "\"addresses\":[],\"signature\":\"HMAC\",\"clientOrderIdRule\":\"IDEMPOTENT\"," +
+            "\"requireRouteSignature\":false}"), all);
         assertFalse(all.contains(http.alice.secret()), all);
         final String some = http.signed("GET", PATH, "accountId=0", http.admin).body();
         assertFalse(some.contains("alice"), some);

@@ -97,10 +97,21 @@ class Ed25519Test
     }
 
     @Test
+    void shouldBindARouteSignatureToItsPath() throws GeneralSecurityException
+    {
+        final String key = register(publicKey());
+        final String query = HttpFixture.withTime("");
+        final String signed = '?' + query + "&routeSignature=" + URLEncoder.encode(
+            sign("lockstep-route\nGET\n" + ACCOUNT + '\n' + query + '\n'), StandardCharsets.UTF_8);
+        assertEquals(200, http.send("GET", ACCOUNT + signed, key, null, null).statusCode());
+        assertError(400, -1022, http.send("GET", "/api/v3/openOrders" + signed, key, null, null));
+    }
+
+    @Test
     void shouldRefuseWhatIsNoPublicKey() throws IOException
     {
         assertError(400, -1130, http.json(
-            "/api/v1/admin/api-keys", "{\"accountId\":1,\"permissions\":[\"READ\"],\"publicKey\":\"MCow\"}",
+            "/api/v1/admin/api-keys", "{\"accountId\":1001,\"permissions\":[\"READ\"],\"publicKey\":\"MCow\"}",
             http.admin));
         final Path file = directory.resolve("api.keys");
         final String before = Files.readString(file);

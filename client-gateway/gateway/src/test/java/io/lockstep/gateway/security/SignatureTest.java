@@ -26,10 +26,15 @@ class SignatureTest
 
     private final ApiKey key = new ApiKey("vmPUZE6mv9SD5V5e14y7Ju91duEh8A", SECRET, 1, EnumSet.allOf(Permission.class));
 
+    private static SignedPayload payloadOf(final String query, final byte[] body, final boolean isForm)
+    {
+        return SignedPayload.of("POST", "/api/v3/order", query, body, isForm);
+    }
+
     @Test
     void shouldSignAsTheDialectDoes()
     {
-        assertEquals(SIGNATURE, HexFormat.of().formatHex(key.sign(SignedPayload.of(PAYLOAD, new byte[0], true))));
+        assertEquals(SIGNATURE, HexFormat.of().formatHex(key.sign(payloadOf(PAYLOAD, new byte[0], true))));
     }
 
     @Test
@@ -112,12 +117,12 @@ class SignatureTest
     @Test
     void shouldTellNoSignatureFromTwo()
     {
-        assertNull(SignedPayload.of(PAYLOAD, new byte[0], true).signature());
-        assertNull(SignedPayload.of("signature=", new byte[0], true).signature());
+        assertNull(payloadOf(PAYLOAD, new byte[0], true).signature());
+        assertNull(payloadOf("signature=", new byte[0], true).signature());
         assertThrows(
-            ApiException.class, () -> SignedPayload.of("signature=a&signature=b", new byte[0], true));
-        assertThrows(ApiException.class, () -> SignedPayload.of("", bytes("signature=a&signature=b"), true));
-        assertEquals("a", SignedPayload.of("signature=a", bytes("x=1&signature=b"), true).signature());
+            ApiException.class, () -> payloadOf("signature=a&signature=b", new byte[0], true));
+        assertThrows(ApiException.class, () -> payloadOf("", bytes("signature=a&signature=b"), true));
+        assertEquals("a", payloadOf("signature=a", bytes("x=1&signature=b"), true).signature());
     }
 
     @Test
@@ -134,7 +139,7 @@ class SignatureTest
 
     private boolean verifies(final String query, final String body, final boolean isForm)
     {
-        final SignedPayload payload = SignedPayload.of(query, bytes(body), isForm);
+        final SignedPayload payload = payloadOf(query, bytes(body), isForm);
         return key.verifies(payload, payload.signature());
     }
 

@@ -132,8 +132,7 @@ public final class HttpApi
      */
     public Reply signed(final Key key, final String method, final String path, final String... query)
     {
-        final String payload = withTimestamp(encode(query));
-        return exchange(method, path, payload + "&signature=" + sign(key, payload), key, null);
+        return exchange(method, path, signedQuery(key, method, path, encode(query), ""), key, null);
     }
 
     /**
@@ -147,13 +146,18 @@ public final class HttpApi
     public Reply postJson(final Key key, final String path, final Map<String, Object> body)
     {
         final String text = Json.write(body);
-        final String query = withTimestamp("");
-        return exchange("POST", path, query + "&signature=" + sign(key, query + text), key, text);
+        return exchange("POST", path, signedQuery(key, "POST", path, "", text), key, text);
     }
 
-    private static String withTimestamp(final String query)
+    /** Lockstep's own routes get a route signature. Binance's are signed as its clients sign them. */
+    private static String signedQuery(
+        final Key key, final String method, final String path, final String params, final String body)
     {
-        return query + (query.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        final String query =
+            params + (params.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        return query + (path.startsWith("/api/v1/") ?
+            "&routeSignature=" + sign(key, String.join("\n", "lockstep-route", method, path, query, body)) :
+            "&signature=" + sign(key, query + body));
     }
 
     private static String encode(final String... pairs)

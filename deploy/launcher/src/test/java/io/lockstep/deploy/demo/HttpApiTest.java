@@ -59,20 +59,20 @@ class HttpApiTest
         http.signed(KEY, "POST", "/api/v3/order", "symbol", "BTC_USDT", "newClientOrderId", "a/b");
         assertEquals("name", apiKey);
         assertTrue(query.startsWith("symbol=BTC_USDT&newClientOrderId=a%2Fb&recvWindow=60000&timestamp="), query);
-        assertSigned("");
+        assertSigned("&signature=", "%s");
 
         http.postJson(KEY, "/api/v1/user/transfer_in", Map.of("amount", "1"));
         assertTrue(body.contains("\"amount\""), body);
-        assertSigned(body);
+        assertSigned("&routeSignature=", "lockstep-route\nPOST\n/api/v1/user/transfer_in\n%s\n" + body);
     }
 
-    private void assertSigned(final String sentBody) throws GeneralSecurityException
+    private void assertSigned(final String parameter, final String format) throws GeneralSecurityException
     {
-        final int at = query.indexOf("&signature=");
+        final int at = query.indexOf(parameter);
         final Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec("secret".getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-        final byte[] expected = mac.doFinal((query.substring(0, at) + sentBody).getBytes(StandardCharsets.UTF_8));
-        assertEquals(HexFormat.of().formatHex(expected), query.substring(at + "&signature=".length()));
+        final byte[] expected = mac.doFinal(format.formatted(query.substring(0, at)).getBytes(StandardCharsets.UTF_8));
+        assertEquals(HexFormat.of().formatHex(expected), query.substring(at + parameter.length()));
     }
 
     @Test

@@ -38,8 +38,10 @@ export class Api {
 
   async signed(signer, method, path, params = {}) {
     const query = new URLSearchParams({ ...params, timestamp: this.timestamp() }).toString();
-    const signature = encodeURIComponent(await signer.sign(query));
-    return this.#send(method, path, `${query}&signature=${signature}`, { 'X-MBX-APIKEY': signer.apiKey });
+    // The gateway's own path, whatever prefix a proxy has put before it.
+    const route = new URL(path, 'http://gateway/api/v3/').pathname;
+    const signature = encodeURIComponent(await signer.sign(`lockstep-route\n${method}\n${route}\n${query}\n`));
+    return this.#send(method, path, `${query}&routeSignature=${signature}`, { 'X-MBX-APIKEY': signer.apiKey });
   }
 
   /** The gateway refuses requests whose time is off, and this machine's clock may be. */
