@@ -58,7 +58,10 @@ services:
   gateway:
     <<: *process
     command: [gateway, /etc/lockstep/gateway.properties]
-    mem_limit: 1g
+    # The heap, and 1 GB for everything else.
+    mem_limit: ${LOCKSTEP_GATEWAY_MEMORY:-2g}
+    environment:
+      LOCKSTEP_GATEWAY_HEAP: ${LOCKSTEP_GATEWAY_HEAP:-1g}
     shm_size: 256m
     networks:
       cluster: {aliases: [gateway-of-cluster]}

@@ -227,6 +227,15 @@ groups:
       summary: '{{ $labels.job }} {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap.'
       description: A node without memory stops, and all nodes need the same. Give every node a larger heap, one after the other. "Memory of the nodes" in the manual says how much.
       runbook: docs/operating/alerts.md#lockstepheapnearlyfull
+  - alert: LockstepGatewayHeapTooSmall
+    expr: lockstep_gateway_heap_needed_bytes / on(instance, job) jvm_memory_max_bytes{area="heap"} > 0.9
+    for: 1m
+    labels:
+      severity: warning
+    annotations:
+      summary: Gateway {{ $labels.instance }} needs {{ $value | humanizePercentage }} of its heap.
+      description: Its read model grows with orders, accounts and markets. A gateway without memory stops, and again at each start. Raise LOCKSTEP_GATEWAY_HEAP and restart it. "Memory of the gateway" in the manual says how much.
+      runbook: docs/operating/alerts.md#lockstepgatewayheaptoosmall
   - alert: LockstepLongPauses
     expr: sum by (job, instance) (rate(jvm_gc_collection_seconds_sum[5m])) > 0.1
     for: 5m

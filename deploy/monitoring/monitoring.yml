@@ -223,6 +223,14 @@ alerts:
   meaning: A node without memory stops, and all nodes need the same.
   action: Give every node a larger heap, one after the other. "Memory of the nodes" in the manual says how much.
 
+- name: LockstepGatewayHeapTooSmall
+  severity: warning
+  for: 1m
+  expr: lockstep_gateway_heap_needed_bytes / on(instance, job) jvm_memory_max_bytes{area="heap"} > 0.9
+  summary: Gateway {{ $labels.instance }} needs {{ $value | humanizePercentage }} of its heap.
+  meaning: Its read model grows with orders, accounts and markets. A gateway without memory stops, and again at each start.
+  action: Raise LOCKSTEP_GATEWAY_HEAP and restart it. "Memory of the gateway" in the manual says how much.
+
 - name: LockstepLongPauses
   severity: warning
   for: 5m

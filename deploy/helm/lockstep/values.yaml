@@ -25,7 +25,9 @@ node:
     start.requires.peers: 2
 
 gateway:
-  memory: 1536Mi
+  heap: 1g
+  # At least heap, sharedMemory and 0.5 GB. Heap and disk: docs/operations.md, "Memory of the gateway".
+  memory: 2Gi
   sharedMemory: 256Mi
   cpu: 2
   disk: 1Gi

@@ -38,6 +38,8 @@ spec:
     - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
     {{- if eq .process "node" }}
     - {name: LOCKSTEP_NODE_HEAP, value: {{ $values.heap | quote }}}
+    {{- else if eq .process "gateway" }}
+    - {name: LOCKSTEP_GATEWAY_HEAP, value: {{ $values.heap | default "1g" | quote }}}
     {{- end }}
     ports:
     - {name: http, containerPort: {{ .port }}}

@@ -45,6 +45,8 @@ healthy:
   lockstep_dropped_replies_total{instance="n0"}: 5x400
   jvm_memory_used_bytes{job="lockstep-node",instance="n0",area="heap"}: 300 950 300 950x397
   jvm_memory_max_bytes{job="lockstep-node",instance="n0",area="heap"}: 10000x400
+  lockstep_gateway_heap_needed_bytes{job="lockstep-gateway",instance="g"}: 850x400
+  jvm_memory_max_bytes{job="lockstep-gateway",instance="g",area="heap"}: 1000x400
   jvm_gc_collection_seconds_sum{job="lockstep-node",instance="n0",gc="Copy"}: 0+0.1x400
   lockstep_size{instance="n0",of="open_orders"}: 100x400
   lockstep_size_limit{instance="n0",of="open_orders"}: 1000x400
@@ -120,6 +122,8 @@ cases:
   series: {'lockstep_dropped_replies_total{instance="n0"}': 5x155 6x200}
 - alert: LockstepHeapNearlyFull
   series: {'jvm_memory_used_bytes{job="lockstep-node",instance="n0",area="heap"}': 9000x400}
+- alert: LockstepGatewayHeapTooSmall
+  series: {'lockstep_gateway_heap_needed_bytes{job="lockstep-gateway",instance="g"}': 950x400}
 - alert: LockstepLongPauses
   series: {'jvm_gc_collection_seconds_sum{job="lockstep-node",instance="n0",gc="Copy"}': 0+2x400}
 - alert: LockstepLimitNear

@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 
 import static io.lockstep.gateway.http.HttpFixture.ALICE;
 import static io.lockstep.gateway.http.HttpFixture.BOB;
@@ -111,6 +113,37 @@ class AccountStreamTest
     }
 
     /** How many trades it takes to spend an amount is known at the end only. */
+    /** They are several times the bytes that a reader may be behind. */
+    @Test
+    void shouldDeliverAllFillsOfAHugeOrder()
+    {
+        final int fills = 20_000;
+        for (int i = 1; i <= fills; i++)
+        {
+            script.limit(i, BOB, Side.SELL, TimeInForce.GTC, 5_000_000, 10, "s" + i);
+        }
+        try (SocketClient client = new SocketClient(http.port(), "/ws/" + listenKey()))
+        {
+            script.more().limit(fills + 1, ALICE, Side.BUY, TimeInForce.GTC, 5_000_000, 10L * fills, "b");
+            for (int i = 1; i <= fills; i++)
+            {
+                (i < fills ? script.more() : script).trade(i, fills + 1, ALICE, i, BOB, 5_000_000, 10, Side.BUY);
+            }
+            final CompletableFuture<Void> read = CompletableFuture.runAsync(() ->
+            {
+                assertNext(client, "\"x\":\"NEW\"");
+                IntStream.rangeClosed(1, fills).forEach((i) -> assertNext(client, ",\"t\":" + i + ','));
+                assertNext(client, "outboundAccountPosition");
+            });
+            while (!read.isDone())
+            {
+                http.passTime(0);
+                Thread.yield();
+            }
+            read.join();
+        }
+    }
+
     @Test
     void shouldCallAMarketOrderFilledOnce()
     {

@@ -62,7 +62,7 @@ class ChartTest
     @Test
     void shouldLeaveRoomBesideTheHeap()
     {
-        for (final Map.Entry<String, Integer> heap : Map.of("node", 1024, "gateway", 512, "bridge", 512).entrySet())
+        for (final Map.Entry<String, Integer> heap : Map.of("node", 1024, "gateway", 1024, "bridge", 512).entrySet())
         {
             final Map<?, ?> container = chart.container(heap.getKey());
             final Object limit = Chart.at(container, "resources", "limits", "memory");
@@ -75,6 +75,8 @@ class ChartTest
         }
         assertTrue(Chart.maps(chart.container("node").get("env"))
             .contains(Map.of("name", "LOCKSTEP_NODE_HEAP", "value", "1g")));
+        assertTrue(Chart.maps(chart.container("gateway").get("env"))
+            .contains(Map.of("name", "LOCKSTEP_GATEWAY_HEAP", "value", "1g")));
     }
 
     private static int mebibytes(final Object size)

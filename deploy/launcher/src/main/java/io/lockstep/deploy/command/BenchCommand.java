@@ -9,12 +9,7 @@ import io.lockstep.deploy.parts.ToolCommand;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,6 +18,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
 /**
  * Measures a part beside what it is compared with. Further arguments are those of the program that does it.
  */
@@ -30,19 +32,22 @@ import picocli.CommandLine.Unmatched;
     name = "bench",
     description = "Measure the core beside exchange-core, three nodes beside a cluster that only echoes, the " +
         "settlement bridge beside the stores' own clients, or the gateway beside a bare server: that of the running " +
-        "exchange, else of one that is made for it. bench core --help says more, and so on.")
+        "exchange, else of one that is made for it. capacity fills an exchange with open orders and restarts its " +
+        "gateway. bench core --help says more, and so on.")
 public final class BenchCommand implements Callable<Integer>
 {
     private static final String CORE = "core";
     private static final String CLUSTER = "cluster";
     private static final String GATEWAY = "gateway";
     private static final String SETTLEMENT = "settlement";
+    private static final String CAPACITY = "capacity";
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
 
     @Mixin
     private InstanceOption instanceOption;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT", description = "core, cluster, gateway or settlement.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT",
+        description = "core, cluster, gateway, settlement or capacity.")
     private String what;
 
     @Unmatched
@@ -71,8 +76,11 @@ public final class BenchCommand implements Callable<Integer>
             case CLUSTER -> run(ToolCommand.cluster(sources, arguments));
             case GATEWAY -> gateway(sources);
             case SETTLEMENT -> settlement(sources);
-            default -> throw new ParameterException(
-                spec.commandLine(), "bench what? There are: " + String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT));
+            case CAPACITY -> new CommandLine(new CapacityBench(sources))
+                .setExecutionExceptionHandler(spec.commandLine().getExecutionExceptionHandler())
+                .execute(arguments.toArray(String[]::new));
+            default -> throw new ParameterException(spec.commandLine(),
+                "bench what? There are: " + String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY));
         };
     }
 

@@ -195,9 +195,8 @@ public final class ExchangeParts
     {
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config("gateway.properties");
-        // A heap that grows stops all requests for a fifth of a second whenever it does.
         final List<String> command = java(Instance.GATEWAY)
-            .options("-Xms512m", "-Xmx512m", "-Xmn96m")
+            .options(GatewayHeap.options(System.getenv()))
             // Many clients try ::1 first for localhost.
             .options("-Djava.net.preferIPv4Stack=false")
             .lateCompiler()

@@ -1,14 +1,18 @@
 package io.lockstep.deploy.parts;
 
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.CommandFailure;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -29,13 +33,12 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.w3c.dom.Document;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What can be said of the compose file where there is no Docker. */
 class ComposeFileTest
@@ -96,6 +99,26 @@ class ComposeFileTest
         for (final Map.Entry<String, Object> entry : Json.asObject(load().get("services")).entrySet())
         {
             assertEquals("unless-stopped", Json.asObject(entry.getValue()).get("restart"), entry.getKey());
+        }
+    }
+
+    @Test
+    void shouldGiveTheGatewayTheHeapAndCollectorOfTheLauncher() throws IOException, InterruptedException
+    {
+        final String variable = "LOCKSTEP_GATEWAY_HEAP";
+        assertEquals(Map.of(variable, "${LOCKSTEP_GATEWAY_HEAP:-1g}"), service("gateway").get("environment"));
+        for (final String heap : List.of("", "256m", "2047m", "2g", "20G"))
+        {
+            final String command = javaOf(Map.of(variable, heap), List.of("gateway", "gateway.properties"));
+            final List<String> options = GatewayHeap.options(Map.of(variable, heap));
+            assertTrue(options.contains("-Xmx" + (heap.isEmpty() ? "1g" : heap)), heap);
+            assertEquals(List.of("2g", "20G").contains(heap), !command.contains("UseSerialGC"), command);
+            options.stream().filter((option) -> !"-XX:-UseSerialGC".equals(option))
+                .forEach((option) -> assertTrue(command.contains(' ' + option + ' '), option + " in " + command));
+        }
+        for (final String heap : List.of("4", "255m", "4gb", "-1g"))
+        {
+            assertThrows(CommandFailure.class, () -> GatewayHeap.options(Map.of(variable, heap)), heap);
         }
     }
 
@@ -271,6 +294,7 @@ class ComposeFileTest
         command.addAll(arguments);
         final ProcessBuilder run = new ProcessBuilder(command).redirectErrorStream(true);
         run.environment().remove("LOCKSTEP_NODE_HEAP");
+        run.environment().remove("LOCKSTEP_GATEWAY_HEAP");
         run.environment().putAll(environment);
         run.environment().put("JAVA_HOME", dir.toString());
         final Process process = run.start();

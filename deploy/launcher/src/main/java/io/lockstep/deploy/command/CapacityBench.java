@@ -1,0 +1,270 @@
+package io.lockstep.deploy.command;
+
+import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.InstrumentRequest;
+import io.lockstep.client.OrderRequest;
+import io.lockstep.deploy.cluster.BlockingClient;
+import io.lockstep.deploy.demo.HttpApi;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.parts.ClusterSnapshot;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.sbe.common.Side;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Fills an exchange of its own with open orders, and checks that the gateway answers before and after restarts. */
+@Command(
+    name = "bench capacity",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Start an exchange and fill it with open orders over SBE. Then trade over HTTP while the gateway " +
+        "saves its model file, after it was killed and has loaded that file, and after it has started from a node's " +
+        "snapshot. LOCKSTEP_NODE_HEAP and LOCKSTEP_GATEWAY_HEAP set the heaps.",
+    footer = {"", "Exit codes: 0 every order was answered and none is missing, 1 not so, 2 wrong usage."})
+final class CapacityBench implements Callable<Integer>
+{
+    private static final long FIRST_ACCOUNT_ID = 1_000;
+    private static final int QUOTE_ASSET_ID = 1;
+    private static final int PRICE_LEVELS = 1_000;
+    private static final long WEALTH = 1_000_000_000_000L;
+    private static final int BATCH_COMMANDS = 5_000;
+    private static final int PROBE_ORDERS = 200;
+    private static final long PROBE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final String SYMBOL = "A0_USD";
+    private static final Pattern MODEL_SOURCE = Pattern.compile("the read model begins with ([^\"]*)");
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--orders", paramLabel = "N", defaultValue = "1000000",
+        description = "Open orders. Default: ${DEFAULT-VALUE}")
+    private int orders;
+
+    @Option(names = "--accounts", paramLabel = "N", defaultValue = "100000",
+        description = "Accounts that own them, each with one balance and in one market. Default: ${DEFAULT-VALUE}")
+    private int accounts;
+
+    @Option(names = "--markets", paramLabel = "N", defaultValue = "20",
+        description = "Markets, each with up to 1,000 prices. Default: ${DEFAULT-VALUE}")
+    private int markets;
+
+    @Option(names = "--no-snapshot", description = "Leave out the nodes' snapshots and the start from one.")
+    private boolean isWithoutSnapshot;
+
+    private final SourceTree sources;
+    private final Instance instance;
+    private HttpApi http;
+    private HttpApi.Key trader;
+
+    CapacityBench(final SourceTree sources)
+    {
+        this.sources = sources;
+        this.instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-capacity"));
+    }
+
+    @Override
+    public Integer call()
+    {
+        requireRange("--orders", orders, 1, 11_999_000);
+        requireRange("--accounts", accounts, 1, 3_999_000);
+        requireRange("--markets", markets, 1, 4_095);
+        new OwnExchange(sources, instance).use(
+            InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), this::run);
+        return 0;
+    }
+
+    private void requireRange(final String option, final int value, final int min, final int max)
+    {
+        if (value < min || value > max)
+        {
+            throw new ParameterException(
+                spec.commandLine(), option + " must be " + min + " to " + max + ", not " + value);
+        }
+    }
+
+    private boolean run(final LocalExchange exchange)
+    {
+        exchange.up(Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY));
+        http = new HttpApi(instance.settings().ports().gateway());
+        final long beginNs = System.nanoTime();
+        final long filledEventSeq = fill();
+        say("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
+            orders, accounts, markets, secondsSince(beginNs));
+        require(Await.until(Await.PATIENCE_MS, () -> metric("lockstep_gateway_event_seq") >= filledEventSeq),
+            "the gateway does not catch up");
+        final Map<String, Object> key = answer(http.signed(
+            HttpApi.Key.read(instance.apiKeyFile("admin")), "POST", "/api/v1/admin/api-keys",
+            "accountId", Long.toString(FIRST_ACCOUNT_ID), "permissions", "READ,TRADE")).json();
+        trader = new HttpApi.Key(String.valueOf(key.get("apiKey")), String.valueOf(key.get("secret")));
+
+        final Path modelFile = instance.data(Instance.GATEWAY).resolve("read-model");
+        final long filledMs = System.currentTimeMillis();
+        trade("until the model file is saved", () -> modelFile.toFile().lastModified() > filledMs);
+        say("model file: %,d MB", modelFile.toFile().length() >> 20);
+
+        exchange.supervisor().kill(Instance.GATEWAY);
+        restart(exchange);
+
+        if (!isWithoutSnapshot)
+        {
+            exchange.supervisor().kill(Instance.GATEWAY);
+            new ClusterSnapshot(instance).take(Await.PATIENCE_MS);
+            DirectoryTree.delete(modelFile);
+            restart(exchange);
+        }
+        return true;
+    }
+
+    /** Returns the last event. */
+    private long fill()
+    {
+        try (BlockingClient client = new BlockingClient(instance, "gateway"))
+        {
+            send(client, 1, (i) -> (exchange) -> exchange.createAsset(QUOTE_ASSET_ID, 2, "USD"));
+            send(client, markets, (i) -> (exchange) -> exchange.createAsset(2 + i, 0, "A" + i));
+            send(client, markets, (i) -> (exchange) -> exchange.createInstrument(new InstrumentRequest()
+                .instrumentId(1 + i).symbol("A" + i + "_USD").baseAssetId(2 + i).quoteAssetId(QUOTE_ASSET_ID)
+                .priceScale(2).quantityScale(0).tickSize(1).minPrice(1).maxPrice(PRICE_LEVELS).lotSize(1)
+                .minQuantity(1).maxQuantity(1).minNotional(1).maxNotional(WEALTH).maxOpenOrders(10_000_000)));
+            send(client, accounts, (i) -> (exchange) -> exchange.createAccount(FIRST_ACCOUNT_ID + i, 0));
+            send(client, accounts, (i) -> (exchange) ->
+                exchange.deposit(FIRST_ACCOUNT_ID + i, QUOTE_ASSET_ID, WEALTH, "wealth"));
+            send(client, orders, (i) -> (exchange) -> exchange.newOrder(new OrderRequest()
+                .accountId(FIRST_ACCOUNT_ID + i % accounts).instrumentId(1 + marketOf(i)).side(Side.BUY)
+                .price(1 + i / markets % PRICE_LEVELS).quantity(1).clientOrderId(new UUID(0, i).toString())));
+            return client.send((exchange) -> exchange.queryBalances(FIRST_ACCOUNT_ID)).eventSeq();
+        }
+    }
+
+    private int marketOf(final int order)
+    {
+        return order % accounts % markets;
+    }
+
+    private static void send(
+        final BlockingClient client, final int count, final IntFunction<ToLongFunction<ExchangeClient>> command)
+    {
+        for (int first = 0; first < count; first += BATCH_COMMANDS)
+        {
+            final int end = Math.min(count, first + BATCH_COMMANDS);
+            final int applied = client.sendAll(IntStream.range(first, end).mapToObj(command).toList());
+            require(end - first == applied, "the cluster applied " + applied + " of commands " + first + " to " + end);
+        }
+    }
+
+    private void restart(final LocalExchange exchange)
+    {
+        final long beginNs = System.nanoTime();
+        exchange.up(Set.of(Instance.GATEWAY));
+        say("gateway killed, and ready again in %.1f s with %s", secondsSince(beginNs), modelSource());
+        trade("after that start", () -> true);
+    }
+
+    /** The gateway chooses it, and reads a few events rather than a snapshot. */
+    private String modelSource()
+    {
+        try (Stream<String> lines = Files.lines(instance.log(Instance.GATEWAY)))
+        {
+            return lines.map(MODEL_SOURCE::matcher).filter(Matcher::find)
+                .map((line) -> line.group(1).replace("\\/", "/"))
+                .reduce((earlier, later) -> later).orElseThrow();
+        }
+        catch (final IOException ex)
+        {
+            throw new CommandFailure("cannot read the gateway's log: " + ex.getMessage(), ex);
+        }
+    }
+
+    /** Places, reads and cancels orders until a condition holds, then counts the orders of the first market. */
+    private void trade(final String phase, final BooleanSupplier isDone)
+    {
+        final List<Long> durationsNs = new ArrayList<>();
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Await.PATIENCE_MS);
+        while (durationsNs.size() < PROBE_ORDERS || !isDone.getAsBoolean())
+        {
+            final long beginNs = System.nanoTime();
+            require(beginNs - deadlineNs < 0, "timeout " + phase);
+            final String orderId = String.valueOf(answer(http.signed(
+                trader, "POST", "/api/v3/order", "symbol", SYMBOL, "side", "BUY", "type", "LIMIT",
+                "timeInForce", "GTC", "price", "1", "quantity", "1")).json().get("orderId"));
+            answer(http.signed(trader, "GET", "/api/v3/order", "symbol", SYMBOL, "orderId", orderId));
+            answer(http.signed(trader, "DELETE", "/api/v3/order", "symbol", SYMBOL, "orderId", orderId));
+            durationsNs.add(System.nanoTime() - beginNs);
+            LockSupport.parkNanos(PROBE_PAUSE_NS);
+        }
+        final long expected = IntStream.range(0, orders).filter((i) -> 0 == marketOf(i)).count();
+        final long inBook = ((List<?>)answer(http.open("/api/v3/depth", "symbol", SYMBOL, "limit", "5000")).json()
+            .get("bids")).stream().mapToLong((level) -> Long.parseLong(((List<?>)level).get(1).toString())).sum();
+        require(expected == inBook, SYMBOL + " shows " + inBook + " orders, expected " + expected);
+        Collections.sort(durationsNs);
+        say("  %s: %,d times placed, read and cancelled over HTTP; median %.1f ms, slowest %.0f ms; " +
+            "heap needed %,.0f MB, used %,.0f MB, of %,.0f MB",
+            phase, durationsNs.size(), durationsNs.get(durationsNs.size() / 2) / 1e6,
+            durationsNs.get(durationsNs.size() - 1) / 1e6, metric("lockstep_gateway_heap_needed_bytes") / (1 << 20),
+            metric("jvm_memory_used_bytes{area=\"heap\"}") / (1 << 20),
+            metric("jvm_memory_max_bytes{area=\"heap\"}") / (1 << 20));
+    }
+
+    /** 0 when the gateway does not answer. */
+    private double metric(final String series)
+    {
+        return StatusPage.get(instance.settings().ports().gateway(), "/metrics").body().lines()
+            .filter((line) -> line.startsWith(series + ' '))
+            .mapToDouble((line) -> Double.parseDouble(line.substring(series.length()))).findFirst().orElse(0);
+    }
+
+    private static HttpApi.Reply answer(final HttpApi.Reply reply)
+    {
+        require(200 == reply.code(), "the gateway answered " + reply);
+        return reply;
+    }
+
+    private static void require(final boolean condition, final String failure)
+    {
+        if (!condition)
+        {
+            throw new CommandFailure(failure);
+        }
+    }
+
+    private static double secondsSince(final long beginNs)
+    {
+        return (System.nanoTime() - beginNs) / 1e9;
+    }
+
+    private void say(final String format, final Object... arguments)
+    {
+        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, arguments));
+    }
+}
