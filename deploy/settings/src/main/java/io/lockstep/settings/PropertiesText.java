@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +18,8 @@ import java.util.regex.Pattern;
 public final class PropertiesText
 {
     private static final String BLANKS = " \t\f";
+    private static final Pattern UNESCAPED_ENTRY =
+        Pattern.compile("[ \t\f]*+(?![#!])([^=: \t\f\r\n\\\\]++)[ \t\f]*+[=:]?+([^\\\\]*+)");
     private static final Pattern LINE = Pattern.compile("[^\r\n]*(?:\r\n|\r|\n)|[^\r\n]+");
 
     /**
@@ -82,6 +85,14 @@ public final class PropertiesText
 
     private static void add(final List<Entry> entries, final String text, final String place)
     {
+        final boolean isRemarked = text.contains(" #") || text.contains("\t#");
+        // Properties.load allocates 18 KB at each call, and a key file has several entries for each key.
+        final Matcher unescaped = UNESCAPED_ENTRY.matcher(text);
+        if (unescaped.matches())
+        {
+            entries.add(new Entry(unescaped.group(1), unescaped.group(2).strip(), place, isRemarked));
+            return;
+        }
         final Properties properties = new Properties();
         try
         {
@@ -99,8 +110,7 @@ public final class PropertiesText
         properties.remove("", "");
         for (final String key : properties.stringPropertyNames())
         {
-            entries.add(new Entry(
-                key, properties.getProperty(key).strip(), place, text.contains(" #") || text.contains("\t#")));
+            entries.add(new Entry(key, properties.getProperty(key).strip(), place, isRemarked));
         }
     }
 
@@ -178,9 +188,8 @@ public final class PropertiesText
     public static String escape(final String value)
     {
         final StringBuilder text = new StringBuilder(value.length());
-        for (int i = 0; i < value.length(); i++)
+        for (final int character : value.codePoints().toArray())
         {
-            final char character = value.charAt(i);
             switch (character)
             {
                 case '\\' -> text.append("\\\\");
@@ -189,8 +198,10 @@ public final class PropertiesText
                 case '\t' -> text.append("\\t");
                 case '\f' -> text.append("\\f");
                 case '#' -> text.append("\\#");
-                case ' ' -> text.append(0 == i ? "\\ " : " ");
-                default -> text.append(character);
+                case ' ' -> text.append(text.isEmpty() ? "\\ " : " ");
+                // A text file can hold neither a zero byte nor half of a surrogate pair.
+                default -> text.append(0 == character || Character.SURROGATE == Character.getType(character) ?
+                    String.format("\\u%04x", character) : Character.toString(character));
             }
         }
         return text.toString();

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public final class Rule<T>
 {
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9.:_%\\[\\]-]{1,255}");
-    private static final Pattern HOSTS = Pattern.compile(HOST + "(, *" + HOST + ")*");
+    private static final Pattern HOSTS = Pattern.compile(HOST + "(?:, *" + HOST + ")*+");
 
     private final String wording;
     private final Function<String, T> parser;

@@ -145,7 +145,8 @@ public final class Settings
         int least = 1 + Math.min(2, name.length() / 3);
         for (final Setting<?> setting : byName.values())
         {
-            final int distance = distance(name.toLowerCase(Locale.ROOT), setting.name());
+            final int distance = Math.abs(name.length() - setting.name().length()) >= least ?
+                least : distance(name.toLowerCase(Locale.ROOT), setting.name());
             if (distance < least)
             {
                 least = distance;

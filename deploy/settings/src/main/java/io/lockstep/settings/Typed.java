@@ -9,10 +9,12 @@ import java.util.regex.Pattern;
 final class Typed
 {
     private static final int MAX_SHOWN = 200;
-    private static final Pattern COMMENT = Pattern.compile("(^|\\s+)#.*$", Pattern.DOTALL);
+    private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*$", Pattern.DOTALL);
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
     private static final Pattern BLANK = Pattern.compile("\\p{Zs}");
-    private static final Pattern EDGES = Pattern.compile("^[\\s\\p{Zs}\\p{Cf}]+|[\\s\\p{Zs}\\p{Cf}]+$");
+    private static final String SPACE = "[\\s\\p{Zs}\\p{Cf}]";
+    /** The lookbehind tries each run of spaces once, not once for each of its characters. */
+    private static final Pattern EDGES = Pattern.compile("^" + SPACE + "++|(?<!" + SPACE + ")" + SPACE + "++$");
     private static final Map<Character, String> CLOSING_QUOTES = Map.of(
         '"', "\"", '\'', "'", '`', "`", '\u201C', "\u201D\u201C", '\u2018', "\u2019\u2018", '\u201E', "\u201C\u201D",
         '\u00AB', "\u00BB", '\u00BB', "\u00AB");

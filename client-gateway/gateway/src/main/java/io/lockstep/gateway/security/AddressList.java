@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Networks that a key may be used from; an empty list is all of them. Immutable; any thread. */
 public final class AddressList
@@ -17,6 +18,9 @@ public final class AddressList
     public static final AddressList ANYWHERE = new AddressList(List.of(), List.of());
     /** What a list takes. */
     public static final String RULE = "IP addresses and networks such as 192.0.2.7,10.0.0.0/8,2001:db8::/32";
+
+    /** Netty ignores an IPv6 zone, which could then carry a line break or a separator into the key file. */
+    private static final Pattern STORABLE = Pattern.compile("[\\p{Graph}&&[^,\\\\]]+");
 
     private final List<String> texts;
     private final List<IpSubnetFilterRule> networks;
@@ -55,7 +59,7 @@ public final class AddressList
         final int slash = text.indexOf('/');
         // A name would be looked up.
         final byte[] address = NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
-        if (null == address)
+        if (null == address || !STORABLE.matcher(text).matches())
         {
             return null;
         }
