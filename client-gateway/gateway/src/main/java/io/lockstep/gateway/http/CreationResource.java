@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 /**
  * Creates assets, instruments and accounts, for an administrator's key.
  * <p>
- * The core answers the creation of an equal entity as a duplicate. That may be another's entity, or this request's own
- * after a resend, so only an answer that is no duplicate proves that the entity is new.
+ * The core answers the creation of an equal entity as a duplicate. Below feature level 5 that may also be this
+ * request's own entity after a resend, so a duplicate does not prove that the request had no effect.
  */
 final class CreationResource extends Resource
 {
@@ -165,15 +165,14 @@ final class CreationResource extends Resource
         }
         readThen(call, (model) ->
         {
-            if (exists.test(model))
-            {
-                throw RejectTable.errorOf(RejectCode.ALREADY_EXISTS, RejectTable.Request.COMMAND, id + " is taken");
-            }
+            // The command is sent even then: it has no effect, and a copy of the request gets the first verdict.
+            final boolean wasTaken = exists.test(model);
             submitChange(call, command, (outcome) ->
             {
-                if (outcome.isDuplicate())
+                if (outcome.isRedundant())
                 {
-                    throw creatorUnknown(id);
+                    throw !wasTaken ? creatorUnknown(id) :
+                        RejectTable.errorOf(RejectCode.ALREADY_EXISTS, RejectTable.Request.COMMAND, id + " is taken");
                 }
                 return renderer.apply(outcome);
             });

@@ -73,11 +73,13 @@ class CreationTest
     void shouldSucceedExclusivelyOnlyForANewId(final String request)
     {
         final String exclusive = request + "&exclusive=true";
-        final HttpResponse<String> taken = post(exclusive.formatted(1));
+        final HttpResponse<String> taken = post(exclusive.formatted(1), applied(true));
         assertError(409, -1130, taken);
         assertTrue(taken.body().contains("Id: 1 is taken"), taken.body());
-        assertEquals(List.of(), http.cluster.commands);
 
+        final Outcome copy = new Outcome(
+            Outcome.Kind.APPLIED, RejectCode.NONE, null, 1, 0, null, List.of(), 0, 0, true, 0, 0, 0, true, null);
+        assertTrue(post(exclusive.formatted(1), copy).body().contains("true,\"duplicate\":true"));
         assertEquals(200, post(exclusive.formatted(FREE_ID), applied(false)).statusCode());
         assertError(503, -1007, post(exclusive.formatted(FREE_ID), applied(true)));
     }
