@@ -7,9 +7,6 @@ import io.lockstep.deploy.parts.ClusterSnapshot;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.parts.SinkOrder;
-import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.deploy.process.Foreground;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,23 +73,13 @@ final class RunningExchange implements Exchange
     @Override
     public void freeze(final String process)
     {
-        signal("-STOP", process);
+        exchange.signal("-STOP", process);
     }
 
     @Override
     public void thaw(final String process)
     {
-        signal("-CONT", process);
-    }
-
-    private void signal(final String signal, final String process)
-    {
-        final long pid = exchange.supervisor().livePid(process).orElseThrow(
-            () -> new CommandFailure(process + " has ended; see " + instance.log(process)));
-        if (0 != Foreground.run("kill", new ProcessBuilder("kill", signal, Long.toString(pid)), Await.PATIENCE_MS))
-        {
-            throw new CommandFailure("kill " + signal + " " + pid + " failed");
-        }
+        exchange.signal("-CONT", process);
     }
 
     @Override
@@ -124,7 +111,7 @@ final class RunningExchange implements Exchange
     {
         if (isRunning(Instance.node(node)))
         {
-            signal("-QUIT", Instance.node(node));
+            exchange.signal("-QUIT", Instance.node(node));
         }
         return String.valueOf(new NodeStatus(instance).of(node));
     }

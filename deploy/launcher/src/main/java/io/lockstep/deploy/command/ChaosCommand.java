@@ -5,6 +5,7 @@ import io.lockstep.deploy.chaos.ClusterFaults;
 import io.lockstep.deploy.chaos.FaultNumbers;
 import io.lockstep.deploy.chaos.Isolation;
 import io.lockstep.deploy.chaos.SettlementChaos;
+import io.lockstep.deploy.checker.ClientChaos;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
@@ -58,7 +59,7 @@ public final class ChaosCommand implements Runnable
     @Override
     public void run()
     {
-        throw new ParameterException(spec.commandLine(), "settlement or cluster?");
+        throw new ParameterException(spec.commandLine(), "settlement, cluster or clients?");
     }
 
     @Command(name = "settlement", mixinStandardHelpOptions = true, sortOptions = false,
@@ -202,6 +203,44 @@ public final class ChaosCommand implements Runnable
             progress.say("the same faults again: --seed " + chosen);
         }
         return isWell ? 0 : 1;
+    }
+
+    @Command(name = "clients", mixinStandardHelpOptions = true, sortOptions = false,
+        description = "Start an exchange of its own, and clients that trade and move money over HTTP, WebSocket, SBE " +
+            "and Kafka. Hold answers back, kill leader and gateway, cut connections, and check every answer and " +
+            "stream message against the events. Leaves nothing behind. Exit code 0 if all were true and complete.")
+    int clients(
+        @Option(names = "--short", description = "Each fault once, in about a minute. Default seed: 1")
+        final boolean isShort,
+        @Option(names = "--seed", paramLabel = "N", description = "From which requests and faults follow. Default: any")
+        final Long seed,
+        @Option(names = "--seeds", paramLabel = "N", defaultValue = "1",
+            description = "Run so many consecutive seeds on the same exchange, at most " + ClientChaos.MAX_SEEDS +
+                ". Default: ${DEFAULT-VALUE}") final int seeds,
+        @Option(names = "--dir", paramLabel = "DIR",
+            description = "Folder for the instance; must be new or empty. Default: deploy/target/chaos-clients")
+        final Path dir,
+        @Mixin final PortOptions ports)
+    {
+        if (atLeast(1, "--seeds", seeds) > ClientChaos.MAX_SEEDS)
+        {
+            throw new ParameterException(
+                spec.commandLine(), "--seeds: must be at most " + ClientChaos.MAX_SEEDS + ", not " + seeds);
+        }
+        final SourceTree sources = SourceTree.find();
+        final Instance instance =
+            new Instance(null == dir ? sources.defaultInstanceDir().resolveSibling("chaos-clients") : dir);
+        final OwnExchange own = new OwnExchange(sources, instance);
+        if (null != dir)
+        {
+            OwnExchange.requireEmpty(spec, dir);
+        }
+        final long chosen = null != seed ? seed : isShort ? 1 : System.nanoTime() & Integer.MAX_VALUE;
+        final Progress progress = new Progress(System.out);
+        progress.say("an exchange starts; its messages: " + own.log());
+        return own.use(InstanceSettings.create(
+            ports.given() ? ports.layout(PortLayout.defaults()) : Ports.pickFree(), Profile.FAST),
+            (exchange) -> new ClientChaos(instance, exchange, progress, isShort).run(chosen, seeds)) ? 0 : 1;
     }
 
     private ClusterFaults faults(final boolean isShort, final Map<String, Integer> only)

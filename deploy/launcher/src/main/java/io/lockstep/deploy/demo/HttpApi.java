@@ -53,6 +53,15 @@ public final class HttpApi
             }
         }
 
+        /**
+         * @param payload of a request.
+         * @return its signature.
+         */
+        public String sign(final String payload)
+        {
+            return HttpApi.sign(this, payload);
+        }
+
         @Override
         public String toString()
         {

@@ -189,9 +189,10 @@ public final class ExchangeParts
     }
 
     /**
+     * @param options of its JVM, beside the usual ones.
      * @return how to start the gateway.
      */
-    public ProcessSpec gateway()
+    public ProcessSpec gateway(final String... options)
     {
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config("gateway.properties");
@@ -199,6 +200,7 @@ public final class ExchangeParts
             .options(GatewayHeap.options(System.getenv()))
             // Many clients try ::1 first for localhost.
             .options("-Djava.net.preferIPv4Stack=false")
+            .options(options)
             .lateCompiler()
             .classesFrom(archives, Instance.GATEWAY, true)
             .main(classpath("client-gateway/gateway"), "io.lockstep.gateway.GatewayServer",

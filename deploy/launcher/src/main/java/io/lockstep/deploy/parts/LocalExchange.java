@@ -8,6 +8,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
@@ -34,6 +35,7 @@ public final class LocalExchange
     private final Supervisor supervisor;
     private final ChainGenesis genesis;
     private boolean storesGiveWay = true;
+    private String[] gatewayOptions = {};
     private IntFunction<List<String>> nodeStarter = (node) -> List.of();
 
     /**
@@ -74,6 +76,14 @@ public final class LocalExchange
     public void startNodesBy(final IntFunction<List<String>> starter)
     {
         nodeStarter = starter;
+    }
+
+    /**
+     * @param options of the gateway's JVM from now on, beside the usual ones.
+     */
+    public void startGatewayWith(final String... options)
+    {
+        gatewayOptions = options.clone();
     }
 
     /**
@@ -211,7 +221,7 @@ public final class LocalExchange
             case Instance.CASSANDRA -> new CassandraPart(sources, instance, System.getenv()).spec();
             case Instance.KAFKA -> new KafkaPart(sources, instance).spec();
             case Instance.BRIDGE -> parts.bridge();
-            case Instance.GATEWAY -> parts.gateway();
+            case Instance.GATEWAY -> parts.gateway(gatewayOptions);
             case Instance.MARKET -> parts.market();
             default -> parts.node(Instance.nodeId(name)).by(nodeStarter.apply(Instance.nodeId(name)));
         };
@@ -332,6 +342,22 @@ public final class LocalExchange
     public boolean killNode(final int node)
     {
         return supervisor.kill(Instance.node(node));
+    }
+
+    /**
+     * Send a signal to a process that runs.
+     *
+     * @param signal  as an option of kill, such as -STOP.
+     * @param process name.
+     */
+    public void signal(final String signal, final String process)
+    {
+        final long pid = supervisor.livePid(process).orElseThrow(
+            () -> new CommandFailure(process + " has ended; see " + instance.log(process)));
+        if (0 != Foreground.run("kill", new ProcessBuilder("kill", signal, Long.toString(pid)), Await.PATIENCE_MS))
+        {
+            throw new CommandFailure("kill " + signal + " " + pid + " failed");
+        }
     }
 
     /**

@@ -1,0 +1,211 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.SinkOrder;
+import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+
+/** Runs clients and faults on an exchange of its own, and has the {@link Judge} check what the clients were told. */
+public final class ClientChaos
+{
+    /** Each seed has markets of its own, and an exchange has room for 4,096. */
+    public static final int MAX_SEEDS = 100;
+
+    private static final int REQUESTS = 50_000;
+    private static final int SHORT_REQUESTS = 8_000;
+    /** The shortest pause lets the client library send a command twice. */
+    private static final int MIN_PAUSE_MS = 1_600;
+    private static final int MAX_SHORT_PAUSE_MS = 2_500;
+    private static final int MAX_PAUSE_MS = 10_000;
+    private static final int FINDINGS_SHOWN_BY_RULE = 3;
+    /** The gateway lives for a minute, and the bridge has little to do: optimising would cost more than it saves. */
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+    private static final long STALL_TIMEOUT_MS = 120_000;
+
+    private final Instance instance;
+    private final LocalExchange exchange;
+    private final Progress progress;
+    private final boolean isShort;
+    private final FaultInjector faults;
+    private final EventReader events;
+    private final HttpClient webSockets = HttpClient.newBuilder().executor(Runnable::run).build();
+
+    /**
+     * @param instance that is set up, and has never run.
+     * @param exchange of that instance.
+     * @param progress told what happens, and what is found.
+     * @param isShort  for each fault once, and fewer requests.
+     */
+    public ClientChaos(
+        final Instance instance, final LocalExchange exchange, final Progress progress, final boolean isShort)
+    {
+        this.instance = instance;
+        this.exchange = exchange;
+        this.progress = progress;
+        this.isShort = isShort;
+        this.faults = new FaultInjector(instance, exchange, progress);
+        this.events = new EventReader(instance);
+    }
+
+    /**
+     * @param firstSeed from which requests and faults follow.
+     * @param seeds     how many consecutive ones.
+     * @return true if every seed had all kinds of requests and faults, and no finding.
+     */
+    public boolean run(final long firstSeed, final int seeds)
+    {
+        start();
+        final Tally total = new Tally();
+        final List<Long> failed = new ArrayList<>();
+        for (int round = 0; round < seeds; round++)
+        {
+            if (!runSeed(firstSeed + round, new Markets(round), total))
+            {
+                failed.add(firstSeed + round);
+            }
+        }
+        total.details().forEach(progress::say);
+        progress.say("seeds " + seeds + ", " + total.summary());
+        failed.forEach((seed) -> progress.say("FAILED; again with: " + (isShort ? "--short " : "") + "--seed " + seed));
+        return failed.isEmpty();
+    }
+
+    /** The bridge runs for {@code balance.operations} alone, so there is no database and its sinks are paused. */
+    private void start()
+    {
+        writeSettings(Instance.NODE, "idle=park\nleader.timeout.ms=" + FaultInjector.LEADER_TIMEOUT_MS);
+        // A busy machine must not turn most orders away, and a restart needs no warm-up.
+        writeSettings(Instance.GATEWAY, "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
+        exchange.preferNone();
+        exchange.startGatewayWith(QUICK_COMPILER);
+        exchange.start(Instance.KAFKA);
+        exchange.up(instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE) ||
+            Instance.GATEWAY.equals(name)).collect(Collectors.toSet()));
+        final SinkOrder sinks = new SinkOrder(instance);
+        sinks.give("cql", "pause", "chaos clients");
+        exchange.startBridge(QUICK_COMPILER);
+        final int port = instance.settings().ports().bridge();
+        if (!Await.until(Await.PATIENCE_MS, () -> "RUNNING".equals(
+            Json.asObject(Json.object(StatusPage.get(port, "/status")).get("operations")).get("state"))))
+        {
+            throw new CommandFailure("the bridge does not take operations; see " + instance.log(Instance.BRIDGE));
+        }
+        sinks.give("kafka", "pause", "chaos clients");
+    }
+
+    private void writeSettings(final String kind, final String text)
+    {
+        try
+        {
+            Files.createDirectories(instance.ownSettings(kind).getParent());
+            Files.writeString(instance.ownSettings(kind), text + '\n');
+        }
+        catch (final IOException ex)
+        {
+            throw new CommandFailure("cannot write " + instance.ownSettings(kind) + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private boolean runSeed(final long seed, final Markets markets, final Tally total)
+    {
+        progress.say("seed " + seed);
+        final Random random = new Random(seed);
+        final Path file = instance.log("history-" + seed);
+        final List<String> failures = new ArrayList<>();
+        markets.create(instance);
+        try (History history = new History(file))
+        {
+            try (Clients clients = new Clients(instance, webSockets, markets, history, random))
+            {
+                clients.start();
+                trade(clients, history, random);
+                clients.finish();
+            }
+            final Tally tally = history.tally();
+            history.streams().forEach((stream) -> tally.add(Tally.Note.STREAM_MESSAGES,
+                stream.reports.size() + stream.positions.size() + stream.updates.size() + stream.lists.size()));
+            final boolean isTrue = judge(history);
+            history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE).forEach(failures::add);
+            tally.missing().forEach((what) -> failures.add("never happened: " + what));
+            failures.forEach(progress::say);
+            progress.say("seed " + seed + ": " + tally.summary());
+            total.add(tally);
+            if (!isTrue || !failures.isEmpty())
+            {
+                progress.say("all requests, answers, stream messages and findings: " + file);
+                return false;
+            }
+        }
+        DirectoryTree.delete(file);
+        return true;
+    }
+
+    private void trade(final Clients clients, final History history, final Random random)
+    {
+        final List<Fault> plan = new ArrayList<>(List.of(Fault.values()));
+        if (!isShort)
+        {
+            plan.addAll(List.of(Fault.FOLLOWERS_PAUSED, Fault.LEADER_PAUSED));
+            plan.addAll(Collections.nCopies(3, Fault.CONNECTIONS_CUT));
+        }
+        Collections.shuffle(plan, random);
+        // One pause of a long run may outlast the timeouts of clients and gateway.
+        final int longPause = isShort ? -1 : plan.indexOf(Fault.FOLLOWERS_PAUSED);
+        final int requests = isShort ? SHORT_REQUESTS : REQUESTS;
+        final Tally tally = history.tally();
+        for (int i = 0; i < plan.size(); i++)
+        {
+            final int longestMs = i == longPause ? MAX_PAUSE_MS : MAX_SHORT_PAUSE_MS;
+            final int pauseMs = MIN_PAUSE_MS + random.nextInt(longestMs - MIN_PAUSE_MS);
+            // Clients recover from one fault before the next, however many requests that one has let through.
+            awaitRequests(history, Math.max(requests * (i + 1L) / (plan.size() + 2), tally.requests() + 500));
+            faults.inject(plan.get(i), pauseMs, clients, history, random);
+        }
+        awaitRequests(history, Math.max(requests, tally.requests() + 500));
+        Await.until(STALL_TIMEOUT_MS / 2, () -> tally.missingRequests().isEmpty());
+    }
+
+    private static void awaitRequests(final History history, final long count)
+    {
+        while (history.tally().requests() < count)
+        {
+            if (history.silenceMs() > STALL_TIMEOUT_MS)
+            {
+                throw new CommandFailure("no request has succeeded for " + STALL_TIMEOUT_MS + " ms " +
+                    history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE).toList());
+            }
+            Await.pause();
+        }
+    }
+
+    private boolean judge(final History history)
+    {
+        final long lastSeq = Json.number(new NodeStatus(instance).of(faults.awaitCluster()).get("eventSeq"));
+        final List<Finding> findings = Judge.findings(history.attempts(), history.streams(), events.read(lastSeq));
+        for (final Finding finding : findings)
+        {
+            history.write("finding: " + finding);
+            history.tally().add(finding.rule(), 1);
+            if (history.tally().sum(finding.rule()) <= FINDINGS_SHOWN_BY_RULE)
+            {
+                progress.say(finding.toString());
+            }
+        }
+        return findings.isEmpty();
+    }
+}

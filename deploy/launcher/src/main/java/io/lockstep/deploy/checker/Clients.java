@@ -1,0 +1,181 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.demo.HttpApi;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+
+/** The clients of one seed, each with an account and a thread. */
+final class Clients implements AutoCloseable
+{
+    /** These clients wait until answers are held back. The others are then stuck in whatever they were doing. */
+    private static final List<Way> WAITING_WAYS =
+        List.of(Way.HTTP, Way.SBE, Way.KAFKA, Way.HTTP, Way.WEBSOCKET, Way.SBE);
+    /** So many of them withdraw, and the rest place orders. */
+    private static final int WAITING_WITHDRAWALS = 3;
+
+    private final History history;
+    private final Map<Long, HttpApi.Key> keys = new ConcurrentHashMap<>();
+    private final List<Scenarios> scenarios = new ArrayList<>();
+    private final List<WebSocketTransport> sockets = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final HttpTransport http;
+    private final SbeTransport sbe;
+    private final KafkaTransport kafka;
+    private volatile int holdCount;
+    private volatile boolean isStopped;
+
+    Clients(
+        final Instance instance, final HttpClient webSockets, final Markets markets, final History history,
+        final Random random)
+    {
+        this.history = history;
+        final PortLayout ports = instance.settings().ports();
+        final HttpApi.Key admin = HttpApi.Key.read(instance.apiKeyFile("ADMIN"));
+        final HttpApi.Key cashier = HttpApi.Key.read(instance.apiKeyFile("CASHIER"));
+        final Set<Long> binanceAccounts = new HashSet<>();
+        for (int i = 0; i < Markets.CLIENTS; i++)
+        {
+            if (createKey(new HttpApi(ports.gateway()), admin, markets.accountId(i), 1 == i % 2))
+            {
+                binanceAccounts.add(markets.accountId(i));
+            }
+        }
+        http = new HttpTransport(ports.gateway(), (request) ->
+            request.actions().get(0) instanceof Action.Money ? cashier : keys.get(request.accountId()), history);
+        sbe = new SbeTransport(instance, history);
+        kafka = new KafkaTransport(ports.kafka(), history);
+        for (int i = 0; i < Markets.CLIENTS; i++)
+        {
+            final long accountId = markets.accountId(i);
+            final Random own = new Random(random.nextLong());
+            sockets.add(new WebSocketTransport(webSockets, ports.gateway(), accountId, keys.get(accountId), history));
+            scenarios.add(new Scenarios(new Trader(accountId, binanceAccounts.contains(accountId),
+                Map.of(Way.HTTP, http, Way.WEBSOCKET, sockets.get(i), Way.SBE, sbe, Way.KAFKA, kafka), history, own),
+                markets, i, own));
+        }
+    }
+
+    /** @return true if the key has Binance's rule for client order ids. A gateway of an older release has none. */
+    private boolean createKey(final HttpApi api, final HttpApi.Key admin, final long accountId, final boolean isBinance)
+    {
+        final List<String> query = new ArrayList<>(List.of("accountId", "" + accountId, "permissions", "READ,TRADE"));
+        query.addAll(isBinance ? List.of("clientOrderIdRule", "BINANCE") : List.of());
+        final AtomicReference<HttpApi.Reply> reply = new AtomicReference<>();
+        // The gateway may not have read of the account yet.
+        Await.until(Transport.TIMEOUT_MS, () ->
+        {
+            reply.set(api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new)));
+            return 200 == reply.get().code() || "400 -1104".equals(reply.get().refusal());
+        });
+        final Map<String, Object> json = reply.get().json();
+        if (200 == reply.get().code())
+        {
+            keys.put(accountId, new HttpApi.Key(json.get("apiKey").toString(), json.get("secret").toString()));
+            return isBinance;
+        }
+        if (!isBinance)
+        {
+            throw new CommandFailure("no API key for account " + accountId + ": " + reply.get());
+        }
+        return createKey(api, admin, accountId, false);
+    }
+
+    void start()
+    {
+        inParallel((i) -> scenarios.get(i).begin());
+        awaitThreads();
+        inParallel(this::play);
+    }
+
+    private void play(final int client)
+    {
+        int holdsSeen = 0;
+        while (!isStopped)
+        {
+            sockets.get(client).connect();
+            if (client >= WAITING_WAYS.size())
+            {
+                scenarios.get(client).playNext();
+            }
+            else if (holdsSeen < holdCount)
+            {
+                holdsSeen = holdCount;
+                scenarios.get(client).askTooEarlyOnce(WAITING_WAYS.get(client), client >= WAITING_WITHDRAWALS);
+            }
+            else
+            {
+                Await.pause();
+            }
+        }
+    }
+
+    void onAnswersHeld()
+    {
+        holdCount++;
+    }
+
+    /** Cut all HTTP connections, and about a third of the WebSocket connections. */
+    void cutConnections(final Random random)
+    {
+        http.cut();
+        sockets.stream().filter((socket) -> 0 == random.nextInt(3)).forEach(WebSocketTransport::cut);
+    }
+
+    /** Let every client end what it does, close its orders and read its stream to the end. */
+    void finish()
+    {
+        isStopped = true;
+        awaitThreads();
+        inParallel((i) -> scenarios.get(i).closeOrders());
+        awaitThreads();
+        inParallel((i) ->
+        {
+            if (!Await.until(Transport.TIMEOUT_MS, sockets.get(i)::connect))
+            {
+                throw new CommandFailure("client " + i + " cannot subscribe to its account's stream");
+            }
+            sockets.get(i).finish(scenarios.get(i).markEnd());
+        });
+        awaitThreads();
+    }
+
+    private void inParallel(final Consumer<Integer> task)
+    {
+        threads.clear();
+        IntStream.range(0, Markets.CLIENTS)
+            .forEach((i) -> threads.add(new Thread(history.guarded(() -> task.accept(i)), "client-" + i)));
+        threads.forEach(Thread::start);
+    }
+
+    private void awaitThreads()
+    {
+        if (!Await.until(Await.PATIENCE_MS, () -> threads.stream().noneMatch(Thread::isAlive)))
+        {
+            throw new CommandFailure("the clients do not end");
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isStopped = true;
+        threads.forEach(Thread::interrupt);
+        sockets.forEach(WebSocketTransport::cut);
+        CloseHelper.closeAll(http, sbe, kafka);
+        history.tally().add(Tally.Note.SBE_RESENDS, sbe.resendCount());
+    }
+}

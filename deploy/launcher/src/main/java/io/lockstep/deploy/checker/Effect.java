@@ -1,0 +1,24 @@
+package io.lockstep.deploy.checker;
+
+import java.util.List;
+
+/**
+ * An action that the events record.
+ *
+ * @param orders that it placed or changed.
+ */
+record Effect(Action action, Command command, List<RecordedOrder> orders)
+{
+    boolean concerns(final long orderId)
+    {
+        return orders.stream().anyMatch((order) -> order.orderId == orderId);
+    }
+
+    @Override
+    public String toString()
+    {
+        return "effect in " + command + (orders.isEmpty() ? "" : " on " + orders.stream().map(
+            (order) -> order.orderId + " (at last " + order.facts().status() + ", " + order.facts().filled() +
+            " filled)").toList());
+    }
+}

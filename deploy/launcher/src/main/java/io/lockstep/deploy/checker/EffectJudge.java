@@ -1,0 +1,302 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.sbe.common.BalanceReason;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A reject had no effect, a success had exactly the one that it describes, and an unknown outcome at most one. */
+final class EffectJudge
+{
+    /** All requests for equal actions, and all effects that are equal to them. */
+    private record Dossier(Action action, List<Claim> claims, List<Effect> effects)
+    {
+    }
+
+    private final EventLedger ledger;
+    private final Consumer<Finding> findings;
+    private final Map<Action, Dossier> dossiers = new LinkedHashMap<>();
+    private final Acknowledgements byAnyWay = new Acknowledgements();
+    private final Acknowledgements byGateway = new Acknowledgements();
+
+    EffectJudge(final Collection<Attempt> attempts, final EventLedger ledger, final Consumer<Finding> findings)
+    {
+        this.ledger = ledger;
+        this.findings = findings;
+        ledger.effects().forEach((effect) -> dossier(effect.action()).effects().add(effect));
+        for (final Attempt attempt : attempts)
+        {
+            final Request request = attempt.request();
+            for (int i = 0; !request.kind().isRead() && i < request.actions().size(); i++)
+            {
+                add(dossier(request.actions().get(i)), new Claim(attempt, attempt.verdicts().get(i)));
+            }
+        }
+        for (final Dossier dossier : dossiers.values())
+        {
+            final long firstNs = dossier.claims().stream().mapToLong((claim) -> claim.attempt.sentNs()).min().orElse(0);
+            dossier.claims().forEach((claim) -> claim.firstAskedNs = firstNs);
+        }
+    }
+
+    private Dossier dossier(final Action action)
+    {
+        return dossiers.computeIfAbsent(action, (key) -> new Dossier(key, new ArrayList<>(1), new ArrayList<>(1)));
+    }
+
+    private void add(final Dossier dossier, final Claim claim)
+    {
+        dossier.claims().add(claim);
+        if (claim.verdict.isSuccess() && !isEmptyMassCancel(dossier, claim.verdict))
+        {
+            claim.effect = dossier.effects().stream().filter((effect) -> names(claim.verdict, effect))
+                .findFirst().orElse(null);
+        }
+        if (null != claim.effect)
+        {
+            byAnyWay.add(claim.attempt.answeredNs(), claim.effect.command().firstSeq);
+            if (claim.request().way().isGateway())
+            {
+                byGateway.add(claim.attempt.answeredNs(), claim.effect.command().firstSeq);
+            }
+        }
+    }
+
+    private static boolean isEmptyMassCancel(final Dossier dossier, final Verdict verdict)
+    {
+        return dossier.action() instanceof Action.CancelAll && 0 == verdict.affected();
+    }
+
+    private static boolean names(final Verdict verdict, final Effect effect)
+    {
+        if (0 != verdict.orderId())
+        {
+            return effect.concerns(verdict.orderId());
+        }
+        return effect.action() instanceof Action.Money || isOfCommand(verdict, effect);
+    }
+
+    private static boolean isOfCommand(final Verdict verdict, final Effect effect)
+    {
+        return effect.command().firstSeq <= verdict.eventSeq() && verdict.eventSeq() <= effect.command().lastSeq;
+    }
+
+    /**
+     * The cluster's reads include every earlier answer. The gateway's include those that it gave itself.
+     *
+     * @return the latest command that the answer to the attempt must include.
+     */
+    long visibleTo(final Attempt attempt)
+    {
+        return (attempt.request().way().isGateway() ? byGateway : byAnyWay).before(attempt.sentNs());
+    }
+
+    /** @return the successes that name an effect. */
+    Stream<Claim> applied()
+    {
+        return dossiers.values().stream().flatMap((dossier) -> dossier.claims().stream())
+            .filter((claim) -> null != claim.effect);
+    }
+
+    void judge()
+    {
+        for (final Dossier dossier : dossiers.values())
+        {
+            final Finding.Rule broken = brokenRule(dossier);
+            if (null != broken)
+            {
+                final List<String> evidence = new ArrayList<>();
+                dossier.claims().forEach((claim) -> evidence.add(claim.toString()));
+                dossier.effects().forEach((effect) -> evidence.add(effect.toString()));
+                if (Finding.Rule.WRONG_DESCRIPTION == broken && 1 == dossier.effects().size())
+                {
+                    dossier.effects().get(0).orders().forEach((order) -> evidence.addAll(order.describe()));
+                }
+                findings.accept(new Finding(broken, dossier.action().toString(), evidence));
+            }
+        }
+    }
+
+    /** @return the gravest; null for none. */
+    private Finding.Rule brokenRule(final Dossier dossier)
+    {
+        if (dossier.claims().isEmpty())
+        {
+            return Finding.Rule.EFFECT_WITHOUT_REQUEST;
+        }
+        final Collection<List<Claim>> requests =
+            dossier.claims().stream().collect(Collectors.groupingBy((claim) -> claim.request().id())).values();
+        final List<List<Claim>> causes = requests.stream().filter(EffectJudge::mayBeApplied).toList();
+        final boolean hasReject = has(dossier.claims(), Verdict.Outcome.REJECT);
+        if (requests.stream().anyMatch((copies) -> namedEffects(copies) > 1) || reusesTakenId(dossier))
+        {
+            return Finding.Rule.APPLIED_TWICE;
+        }
+        if (requests.stream().anyMatch(
+            (copies) -> has(copies, Verdict.Outcome.REJECT) && has(copies, Verdict.Outcome.SUCCESS)))
+        {
+            return Finding.Rule.COPIES_DISAGREE;
+        }
+        final long undecided = causes.stream().filter((copies) -> !has(copies, Verdict.Outcome.SUCCESS)).count();
+        if (dossier.claims().stream().anyMatch((claim) ->
+            claim.verdict.isSuccess() && null == claim.effect && !isEmptyMassCancel(dossier, claim.verdict)))
+        {
+            return Finding.Rule.SUCCESS_WITHOUT_EFFECT;
+        }
+        if (dossier.effects().size() - namedEffects(dossier.claims()) > undecided)
+        {
+            return hasReject || causes.isEmpty() ? Finding.Rule.REJECT_HAD_EFFECT : Finding.Rule.APPLIED_TWICE;
+        }
+        for (final Effect effect : dossier.effects())
+        {
+            // A retry that is answered as a duplicate must not cover for the rejected request that had the effect.
+            if (causes.stream().flatMap(List::stream)
+                .allMatch((claim) -> byAnyWay.before(claim.attempt.sentNs()) >= effect.command().firstSeq))
+            {
+                return Finding.Rule.REJECT_HAD_EFFECT;
+            }
+        }
+        return brokenDescription(dossier);
+    }
+
+    private Finding.Rule brokenDescription(final Dossier dossier)
+    {
+        final Map<Command, List<Claim>> successes = dossier.claims().stream().filter((claim) -> null != claim.effect)
+            .collect(Collectors.groupingBy((claim) -> claim.effect.command()));
+        for (final List<Claim> claims : successes.values())
+        {
+            // Under Binance's rule a new request never gets the order of an earlier one.
+            if (isPlacement(dossier.action()) && claims.stream().map(Claim::request).filter(Request::hasBinanceRule)
+                .map(Request::id).distinct().count() > 1)
+            {
+                return Finding.Rule.SUCCESS_WITHOUT_EFFECT;
+            }
+            if (claims.stream().filter((claim) -> !claim.verdict.isDuplicate()).count() > 1)
+            {
+                return Finding.Rule.REPEAT_NOT_MARKED;
+            }
+            if (!claims.stream().allMatch(this::describesItsEffect))
+            {
+                return Finding.Rule.WRONG_DESCRIPTION;
+            }
+        }
+        return null;
+    }
+
+    private static boolean has(final List<Claim> claims, final Verdict.Outcome outcome)
+    {
+        return claims.stream().anyMatch((claim) -> outcome == claim.verdict.outcome());
+    }
+
+    private static boolean mayBeApplied(final List<Claim> copies)
+    {
+        return !has(copies, Verdict.Outcome.REJECT) &&
+            (has(copies, Verdict.Outcome.SUCCESS) || has(copies, Verdict.Outcome.UNKNOWN));
+    }
+
+    private static long namedEffects(final List<Claim> claims)
+    {
+        return claims.stream().filter((claim) -> null != claim.effect).map((claim) -> claim.effect.command())
+            .distinct().count();
+    }
+
+    private static boolean isPlacement(final Action action)
+    {
+        return action instanceof Action.Place || action instanceof Action.PlaceList;
+    }
+
+    /** @return true if a retry was applied although the id of the first request was still taken. */
+    private static boolean reusesTakenId(final Dossier dossier)
+    {
+        final List<Effect> effects = dossier.effects();
+        if (dossier.action() instanceof Action.Money)
+        {
+            return effects.size() > 1;
+        }
+        final boolean hasBinanceRule = dossier.claims().stream().anyMatch((claim) -> claim.request().hasBinanceRule());
+        for (int i = 1; isPlacement(dossier.action()) && i < effects.size(); i++)
+        {
+            final List<RecordedOrder> earlier = effects.get(i - 1).orders();
+            final long seq = effects.get(i).command().lastSeq;
+            final boolean isFree =
+                earlier.stream().anyMatch((order) -> order.firstId.isEmpty() || order.idFreedSeq <= seq) ||
+                hasBinanceRule && earlier.stream().allMatch((order) -> order.closedSeq() <= seq);
+            if (!isFree)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean describesItsEffect(final Claim claim)
+    {
+        final Verdict verdict = claim.verdict;
+        final Effect effect = claim.effect;
+        final long targetId = claim.request().target().orderId();
+        if (0 != verdict.timeMs() && verdict.timeMs() != effect.command().timeMs ||
+            0 != verdict.eventSeq() && !verdict.isDuplicate() && !isOfCommand(verdict, effect) ||
+            0 != targetId && !isPlacement(effect.action()) && !effect.concerns(targetId) ||
+            effect.action() instanceof Action.CancelAll && verdict.affected() != effect.orders().size())
+        {
+            return false;
+        }
+        if (effect.action() instanceof Action.Money money)
+        {
+            return describesMoney(claim, money);
+        }
+        for (final OrderFacts told : verdict.orders())
+        {
+            final RecordedOrder order = ledger.order(told.orderId());
+            if (null == order || !order.heldSince(effect.command().firstSeq, told))
+            {
+                return false;
+            }
+        }
+        return null == verdict.fills() || listsItsFills(verdict);
+    }
+
+    private boolean listsItsFills(final Verdict verdict)
+    {
+        final OrderFacts told = verdict.orders().get(0);
+        final List<Fill> fills = ledger.order(told.orderId()).fills();
+        return verdict.fills().stream().mapToLong(Fill::quantity).sum() == told.filled() &&
+            verdict.fills().equals(fills.subList(0, Math.min(fills.size(), verdict.fills().size())));
+    }
+
+    private boolean describesMoney(final Claim claim, final Action.Money money)
+    {
+        final Timeline<Balance> balances = ledger.balances(money.accountId(), money.assetId());
+        if (!claim.verdict.balances().stream()
+            .allMatch((told) -> balances.heldSince(claim.effect.command().firstSeq, told::equals)))
+        {
+            return false;
+        }
+        if (Kind.HOLD != claim.request().kind() || !claim.request().way().isGateway())
+        {
+            return true;
+        }
+        // A cashier who takes a released withdrawal for held pays out money that is free.
+        final long settledSeq = completedSeq(money, BalanceReason.WITHDRAWAL_SETTLE);
+        final long releasedSeq = completedSeq(money, BalanceReason.WITHDRAWAL_RELEASE);
+        return switch (claim.verdict.detail())
+        {
+            case "SETTLED" -> RecordedOrder.NEVER != settledSeq;
+            case "RELEASED" -> RecordedOrder.NEVER != releasedSeq;
+            default -> Math.min(settledSeq, releasedSeq) > visibleTo(claim.attempt);
+        };
+    }
+
+    private long completedSeq(final Action.Money hold, final BalanceReason reason)
+    {
+        final Dossier completion = dossiers.get(
+            new Action.Money(hold.accountId(), reason, hold.assetId(), hold.amount(), hold.transferId(), 0));
+        return null == completion || completion.effects().isEmpty() ?
+            RecordedOrder.NEVER : completion.effects().get(0).command().firstSeq;
+    }
+}

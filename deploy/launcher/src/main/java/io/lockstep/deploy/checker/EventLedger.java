@@ -1,0 +1,263 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.sbe.common.BalanceReason;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.ContingencyType;
+import io.lockstep.sbe.common.OrderStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Orders, balances and effects as the events record them. It shares no code with the gateway's projection, whose
+ * answers it is to check. Used from one thread.
+ */
+final class EventLedger
+{
+    private record BalanceKey(long accountId, int assetId)
+    {
+    }
+
+    private static final Command START = new Command(0, 0);
+
+    private final Map<Long, RecordedOrder> orders = new HashMap<>();
+    private final Map<Long, List<RecordedOrder>> ordersByAccount = new HashMap<>();
+    private final Map<Long, List<RecordedOrder>> lists = new HashMap<>();
+    private final Map<BalanceKey, Timeline<Balance>> balances = new HashMap<>();
+    private final Map<Long, Timeline<StreamRecording.BalanceUpdate>> updates = new HashMap<>();
+    private final List<Effect> effects = new ArrayList<>();
+    /** The terms of an order are complete only at the end of its command. */
+    private final List<Supplier<Effect>> effectsOfCommand = new ArrayList<>();
+    private final List<RecordedOrder> massCancelled = new ArrayList<>();
+    private Command command;
+    private long eventSeq;
+    private long newListId;
+    private int newListSize;
+    private String newListClientId;
+    private String newClientOrderId = "";
+    private long cancelledListId;
+
+    /** Call before each event. */
+    void begin(final long seq, final long timeMs)
+    {
+        eventSeq = seq;
+        command = null == command ? new Command(seq, timeMs) : command;
+        command.lastSeq = seq;
+    }
+
+    /** Call after the last event of a command. */
+    void endCommand()
+    {
+        effectsOfCommand.forEach((effect) -> effects.add(effect.get()));
+        if (!massCancelled.isEmpty())
+        {
+            final RecordedOrder first = massCancelled.get(0);
+            effects.add(new Effect(
+                new Action.CancelAll(first.accountId, first.instrumentId), command, List.copyOf(massCancelled)));
+        }
+        effectsOfCommand.clear();
+        massCancelled.clear();
+        cancelledListId = 0;
+        command = null;
+    }
+
+    void onList(
+        final long listId, final long accountId, final int instrumentId, final String clientId,
+        final ContingencyType type, final int size)
+    {
+        final List<RecordedOrder> members = new ArrayList<>();
+        lists.put(listId, members);
+        newListId = listId;
+        newListSize = size;
+        newListClientId = clientId;
+        effectsOfCommand.add(() -> new Effect(new Action.PlaceList(accountId, instrumentId, clientId, type,
+            members.stream().map((order) -> order.terms).toList()), command, members));
+    }
+
+    /**
+     * @param status     NEW or PENDING_NEW.
+     * @param replacedId of the order that ends with this event; 0 for none.
+     */
+    void onPlaced(final RecordedOrder order, final OrderStatus status, final long replacedId)
+    {
+        if (orders.containsKey(order.orderId))
+        {
+            onActivated(order.orderId);
+            return;
+        }
+        final RecordedOrder replaced = orders.get(replacedId);
+        if (null != replaced)
+        {
+            onClosed(replacedId, OrderStatus.CANCELED, CloseReason.REPLACED);
+        }
+        orders.put(order.orderId, order);
+        ordersByAccount.computeIfAbsent(order.accountId, (id) -> new ArrayList<>()).add(order);
+        report(order, "NEW",
+            new OrderFacts(order.orderId, status, order.terms.price(), order.terms.quantity(), 0, 0), null);
+        if (order.orderId < newListId + newListSize)
+        {
+            order.listId = newListId;
+            order.firstId = newListClientId;
+            lists.get(newListId).add(order);
+            return;
+        }
+        effectsOfCommand.add(() -> new Effect(new Action.Place(
+            order.accountId, order.instrumentId, order.terms, null == replaced ? "" : replaced.firstId),
+            command, List.of(order)));
+    }
+
+    /** A pending order is placed, or a stop order is triggered. */
+    void onActivated(final long orderId)
+    {
+        final RecordedOrder order = require(orderId);
+        report(order, "NEW", order.facts().with(OrderStatus.NEW), null);
+    }
+
+    void onTrailing(final long orderId, final int delta)
+    {
+        final RecordedOrder order = require(orderId);
+        order.terms = order.terms.trailing(delta);
+    }
+
+    void onFill(final long orderId, final Fill fill, final long filled, final long filledQuote, final long leaves)
+    {
+        final RecordedOrder order = require(orderId);
+        final OrderFacts before = order.facts();
+        report(order, "TRADE", new OrderFacts(orderId, 0 == leaves ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED,
+            before.price(), before.quantity(), filled, filledQuote), fill);
+    }
+
+    void onRenamed(final long orderId, final String clientOrderId)
+    {
+        final RecordedOrder order = require(orderId);
+        order.idFreedSeq = Math.min(order.idFreedSeq, eventSeq);
+        newClientOrderId = clientOrderId;
+    }
+
+    void onAmended(final long orderId, final long quantity)
+    {
+        final RecordedOrder order = require(orderId);
+        change(order, order.facts().price(), quantity,
+            new Action.Amend(order.accountId, order.instrumentId, order.firstId, quantity, newClientOrderId));
+        newClientOrderId = "";
+    }
+
+    void onMoved(final long orderId, final long price)
+    {
+        final RecordedOrder order = require(orderId);
+        change(order, price, order.facts().quantity(),
+            new Action.Move(order.accountId, order.instrumentId, order.firstId, price));
+    }
+
+    private void change(final RecordedOrder order, final long price, final long quantity, final Action action)
+    {
+        final OrderFacts before = order.facts();
+        report(order, "REPLACED", new OrderFacts(
+            order.orderId, before.status(), price, quantity, before.filled(), before.filledQuote()), null);
+        effects.add(new Effect(action, command, List.of(order)));
+    }
+
+    void onClosed(final long orderId, final OrderStatus status, final CloseReason reason)
+    {
+        final RecordedOrder order = require(orderId);
+        if (OrderStatus.FILLED == status)
+        {
+            order.restate(status);
+            return;
+        }
+        report(order, CloseReason.SELF_TRADE == reason ? "TRADE_PREVENTION" : status.name(),
+            order.facts().with(status), null);
+        if (OrderStatus.CANCELED == status)
+        {
+            order.idFreedSeq = Math.min(order.idFreedSeq, eventSeq);
+        }
+        if (CloseReason.MASS_CANCEL == reason || CloseReason.ORDER_LIST == reason && !massCancelled.isEmpty())
+        {
+            massCancelled.add(order);
+        }
+        else if (CloseReason.USER_REQUEST == reason && (0 == order.listId || cancelledListId != order.listId))
+        {
+            cancelledListId = order.listId;
+            effects.add(new Effect(new Action.Cancel(order.accountId, order.instrumentId, order.firstId), command,
+                lists.getOrDefault(order.listId, List.of(order))));
+        }
+    }
+
+    /** @param delta of the available balance. */
+    void onMoney(final Action.Money money, final long delta)
+    {
+        if (BalanceReason.TRANSFER_IN != money.reason())
+        {
+            effects.add(new Effect(money, command, List.of()));
+        }
+        if (0 != delta)
+        {
+            updates(money.accountId()).add(command, new StreamRecording.BalanceUpdate(money.assetId(), delta));
+        }
+    }
+
+    void onBalance(final long accountId, final Balance balance)
+    {
+        balances(accountId, balance.assetId()).add(command, balance);
+    }
+
+    private void report(final RecordedOrder order, final String type, final OrderFacts facts, final Fill fill)
+    {
+        if (!order.reports.entries.isEmpty() && OrderStatus.FILLED == order.facts().status())
+        {
+            order.restate(OrderStatus.PARTIALLY_FILLED);
+        }
+        order.reports.add(command, new StreamRecording.Report(eventSeq, type, facts, fill));
+    }
+
+    private RecordedOrder require(final long orderId)
+    {
+        final RecordedOrder order = orders.get(orderId);
+        if (null == order)
+        {
+            throw new CommandFailure("event " + eventSeq + " changes order " + orderId + ", which was never placed");
+        }
+        return order;
+    }
+
+    /** @return null if there is none. */
+    RecordedOrder order(final long orderId)
+    {
+        return orders.get(orderId);
+    }
+
+    /** @return in the order in which they were placed. */
+    List<RecordedOrder> orders(final long accountId)
+    {
+        return ordersByAccount.getOrDefault(accountId, List.of());
+    }
+
+    List<RecordedOrder> list(final long listId)
+    {
+        return lists.getOrDefault(listId, List.of());
+    }
+
+    Timeline<Balance> balances(final long accountId, final int assetId)
+    {
+        return balances.computeIfAbsent(new BalanceKey(accountId, assetId), (key) ->
+        {
+            final Timeline<Balance> timeline = new Timeline<>();
+            timeline.add(START, new Balance(assetId, 0, 0));
+            return timeline;
+        });
+    }
+
+    /** @return the money that came and went outside of trades. */
+    Timeline<StreamRecording.BalanceUpdate> updates(final long accountId)
+    {
+        return updates.computeIfAbsent(accountId, (id) -> new Timeline<>());
+    }
+
+    List<Effect> effects()
+    {
+        return effects;
+    }
+}

@@ -1,0 +1,167 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventTail;
+import io.lockstep.client.OrderRequest;
+import io.lockstep.client.event.EventView;
+import io.lockstep.client.event.LedgerLegs;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
+import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
+import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+import java.util.concurrent.TimeUnit;
+
+/** Reads the cluster's events into ledgers, each time from the end of the last read. Used from one thread. */
+final class EventReader
+{
+    private static final int FRAGMENTS = 256;
+
+    private final Instance instance;
+    private final EventView event = new EventView();
+    private Checkpoint checkpoint = Checkpoint.START;
+    private EventLedger ledger;
+    private boolean isBetweenCommands = true;
+
+    EventReader(final Instance instance)
+    {
+        this.instance = instance;
+    }
+
+    /** @param toSeq the last event that is needed. */
+    EventLedger read(final long toSeq)
+    {
+        ledger = new EventLedger();
+        final PortLayout ports = instance.settings().ports();
+        try (EventTail tail = EventTail.launch(new EventTail.Context()
+            .archives(ports.clusterArchives())
+            .responseHost(ports.clientHost())
+            .keyFile(instance.clusterKeyFile(Instance.GATEWAY))
+            .checkpoint(checkpoint)
+            .chainId(instance.settings().chainId())
+            .handler((buffer, offset, length, eventSeq, position, hash) -> onEvent(event.wrap(buffer, offset)))))
+        {
+            if (!Await.until(Await.PATIENCE_MS, () -> pollTo(tail, toSeq)))
+            {
+                throw new CommandFailure("the nodes tell their events to " + tail.eventSeq() + ", not to " + toSeq);
+            }
+            checkpoint = tail.checkpoint();
+        }
+        final EventLedger complete = ledger;
+        ledger = null;
+        return complete;
+    }
+
+    private boolean pollTo(final EventTail tail, final long toSeq)
+    {
+        while (tail.poll(FRAGMENTS) > 0)
+        {
+            Thread.onSpinWait();
+        }
+        return tail.eventSeq() >= toSeq && isBetweenCommands;
+    }
+
+    private void onEvent(final EventView view)
+    {
+        ledger.begin(view.header().eventSeq(), TimeUnit.NANOSECONDS.toMillis(view.header().clusterTimeNs()));
+        switch (view.templateId())
+        {
+            case OrderAcceptedDecoder.TEMPLATE_ID -> onAccepted(view.accepted());
+            case OrderPendingDecoder.TEMPLATE_ID -> onPending(view.pending());
+            case OrderReplacedDecoder.TEMPLATE_ID -> onReplaced(view.replaced());
+            case OrderListCreatedDecoder.TEMPLATE_ID -> onList(view.orderList());
+            case TradeDecoder.TEMPLATE_ID -> onTrade(view.trade());
+            case BalanceChangedDecoder.TEMPLATE_ID -> onMoney(view.balance());
+            case OrderTriggeredDecoder.TEMPLATE_ID -> ledger.onActivated(view.triggered().orderId());
+            case OrderFollowingDecoder.TEMPLATE_ID ->
+                ledger.onTrailing(view.following().orderId(), view.following().trailingDelta());
+            case OrderRenamedDecoder.TEMPLATE_ID ->
+                ledger.onRenamed(view.renamed().orderId(), view.renamed().clientOrderId());
+            // No client asks for DECREMENT, the other cause of this event.
+            case OrderReducedDecoder.TEMPLATE_ID ->
+                ledger.onAmended(view.reduced().orderId(), view.reduced().quantity());
+            case OrderMovedDecoder.TEMPLATE_ID -> ledger.onMoved(view.moved().orderId(), view.moved().price());
+            case OrderClosedDecoder.TEMPLATE_ID ->
+                ledger.onClosed(view.closed().orderId(), view.closed().orderStatus(), view.closed().closeReason());
+            default -> view.requireKnown();
+        }
+        LedgerLegs.forEach(view,
+            (leg) -> ledger.onBalance(leg.accountId(), new Balance(leg.assetId(), leg.available(), leg.held())));
+        isBetweenCommands = 0 != view.header().lastOfCommand();
+        if (isBetweenCommands)
+        {
+            ledger.endCommand();
+        }
+    }
+
+    private void onAccepted(final OrderAcceptedDecoder order)
+    {
+        final long price = orZero(order.price());
+        final String id = order.clientOrderId();
+        ledger.onPlaced(new RecordedOrder(order.orderId(), order.accountId(), order.instrumentId(), new OrderTerms(
+            id.startsWith(OrderTerms.ID_PREFIX) ? id : "", order.side(), order.orderType(),
+            0 == price ? TimeInForce.GTC : order.timeInForce(), price, orZero(order.quantity()),
+            orZero(order.quoteQuantity()), orZero(order.stopPrice()), orZero(order.displayQuantity()),
+            TimeUnit.NANOSECONDS.toMillis(orZero(order.expireTimeNs())), 0)), OrderStatus.NEW, 0);
+    }
+
+    private void onPending(final OrderPendingDecoder order)
+    {
+        final long price = orZero(order.price());
+        ledger.onPlaced(new RecordedOrder(order.orderId(), order.accountId(), order.instrumentId(), new OrderTerms(
+            order.clientOrderId(), order.side(), order.orderType(), 0 == price ? TimeInForce.GTC : order.timeInForce(),
+            price, order.quantity(), 0, orZero(order.stopPrice()), orZero(order.displayQuantity()), 0,
+            order.trailingDelta())), OrderStatus.PENDING_NEW, 0);
+    }
+
+    private void onReplaced(final OrderReplacedDecoder order)
+    {
+        final OrderTerms terms = OrderTerms
+            .of(order.clientOrderId(), order.side(), order.orderType(), order.price(), order.quantity(), 0)
+            .lasting(order.timeInForce(), 0);
+        ledger.onPlaced(new RecordedOrder(order.orderId(), order.accountId(), order.instrumentId(), terms),
+            OrderStatus.NEW, order.replacedOrderId());
+    }
+
+    private void onList(final OrderListCreatedDecoder list)
+    {
+        ledger.onList(list.orderListId(), list.accountId(), list.instrumentId(), list.clientListId(),
+            list.contingencyType(), list.orderCount());
+    }
+
+    private void onTrade(final TradeDecoder trade)
+    {
+        ledger.onFill(
+            trade.buyerOrderId(), new Fill(trade.tradeId(), trade.price(), trade.quantity(), trade.buyerFee()),
+            trade.buyerCumQuantity(), trade.buyerCumQuoteAmount(), trade.buyerLeavesQuantity());
+        ledger.onFill(
+            trade.sellerOrderId(), new Fill(trade.tradeId(), trade.price(), trade.quantity(), trade.sellerFee()),
+            trade.sellerCumQuantity(), trade.sellerCumQuoteAmount(), trade.sellerLeavesQuantity());
+    }
+
+    private void onMoney(final BalanceChangedDecoder change)
+    {
+        final long amount = Math.max(Math.abs(change.availableDelta()), Math.abs(change.heldDelta()));
+        ledger.onMoney(new Action.Money(change.accountId(), change.reason(), change.assetId(), amount,
+            change.transferId(), orZero(change.counterpartyAccountId())), change.availableDelta());
+    }
+
+    /** @return 0 for SBE's null. */
+    static long orZero(final long value)
+    {
+        return OrderRequest.NULL_VALUE == value ? 0 : value;
+    }
+}

@@ -1,0 +1,149 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** Causes faults, one after the other, and counts those that had the intended effect. Used from one thread. */
+final class FaultInjector
+{
+    /** Longer than any pause, so that the leader stays. The nodes notice a killed leader at once all the same. */
+    static final int LEADER_TIMEOUT_MS = 30_000;
+
+    private static final int MIN_HOLD_MS = 1_000;
+    private static final int MAX_EXTENDED_MS = 5_000;
+    private static final int MAX_TRIES = 5;
+
+    private final Instance instance;
+    private final LocalExchange exchange;
+    private final NodeStatus nodes;
+    private final Progress progress;
+
+    FaultInjector(final Instance instance, final LocalExchange exchange, final Progress progress)
+    {
+        this.instance = instance;
+        this.exchange = exchange;
+        this.nodes = new NodeStatus(instance);
+        this.progress = progress;
+    }
+
+    /** @param pauseMs of a fault that holds answers back. */
+    void inject(
+        final Fault fault, final long pauseMs, final Clients clients, final History history, final Random random)
+    {
+        for (int i = 0; i < MAX_TRIES; i++)
+        {
+            history.write("fault: " + Tally.name(fault));
+            final String outcome = switch (fault)
+            {
+                case FOLLOWERS_PAUSED, LEADER_PAUSED -> hold(Fault.LEADER_PAUSED == fault, pauseMs, clients, history);
+                case LEADER_KILLED -> killLeader();
+                case GATEWAY_KILLED -> killGateway();
+                case CONNECTIONS_CUT -> cut(clients, random);
+            };
+            if (null != outcome)
+            {
+                history.tally().add(fault, 1);
+                progress.say(history.tally().requests() + " requests; " + Tally.name(fault) + outcome);
+                return;
+            }
+        }
+    }
+
+    /** @return null if the leader changed or answers kept coming: then it was not the fault that was asked for. */
+    private String hold(final boolean pausesLeader, final long pauseMs, final Clients clients, final History history)
+    {
+        final int leader = awaitCluster();
+        final Object term = nodes.of(leader).get("leadershipTermId");
+        final List<String> paused =
+            nodeIds().filter((node) -> pausesLeader == (node == leader)).mapToObj(Instance::node).toList();
+        final long heldMs;
+        try
+        {
+            paused.forEach((node) -> exchange.signal("-STOP", node));
+            clients.onAnswersHeld();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
+            // On a busy machine, answers from before the pause are still on their way for a while.
+            Await.until(Math.max(0, MAX_EXTENDED_MS - pauseMs), () -> history.silenceMs() >= MIN_HOLD_MS);
+            heldMs = history.silenceMs();
+        }
+        finally
+        {
+            paused.forEach((node) -> exchange.signal("-CONT", node));
+        }
+        if (!Await.until(Await.PATIENCE_MS, () -> history.silenceMs() < MIN_HOLD_MS))
+        {
+            throw new CommandFailure("no request succeeds after " + paused + " went on");
+        }
+        final boolean hasStayed = leader == awaitCluster() && term.equals(nodes.of(leader).get("leadershipTermId"));
+        if (!hasStayed || heldMs < MIN_HOLD_MS)
+        {
+            progress.say("a pause of " + pauseMs + " ms does not count: " +
+                (hasStayed ? "answers kept coming" : "there was an election"));
+            return null;
+        }
+        return ": no answer for " + heldMs + " ms under node " + leader + ", term " + term;
+    }
+
+    private String killLeader()
+    {
+        final int leader = awaitCluster();
+        exchange.killNode(leader);
+        if (!Await.until(Await.PATIENCE_MS, () -> NodeStatus.NO_LEADER != nodes.leader()))
+        {
+            throw new CommandFailure("no node leads after node " + leader + " was killed");
+        }
+        exchange.start(Instance.node(leader));
+        return ": node " + leader;
+    }
+
+    private String killGateway()
+    {
+        exchange.supervisor().kill(Instance.GATEWAY);
+        exchange.up(Set.of(Instance.GATEWAY));
+        return "";
+    }
+
+    private static String cut(final Clients clients, final Random random)
+    {
+        clients.cutConnections(random);
+        return "";
+    }
+
+    /** @return the leader, once all nodes are ready. */
+    int awaitCluster()
+    {
+        final AtomicInteger leader = new AtomicInteger();
+        final boolean isReady = Await.until(Await.PATIENCE_MS, () ->
+        {
+            nodeIds().mapToObj(Instance::node).filter((node) -> exchange.supervisor().livePid(node).isEmpty())
+                .findFirst().ifPresent((node) ->
+                {
+                    throw new CommandFailure(node + " has ended; see " + instance.log(node));
+                });
+            leader.set(nodeIds().allMatch((node) -> Boolean.TRUE.equals(nodes.of(node).get("ready"))) ?
+                nodes.leader() : NodeStatus.NO_LEADER);
+            return NodeStatus.NO_LEADER != leader.get();
+        });
+        if (!isReady)
+        {
+            throw new CommandFailure("the nodes do not become ready");
+        }
+        return leader.get();
+    }
+
+    private IntStream nodeIds()
+    {
+        return IntStream.range(0, instance.settings().ports().nodes().size());
+    }
+}

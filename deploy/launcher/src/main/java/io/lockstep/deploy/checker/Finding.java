@@ -1,0 +1,49 @@
+package io.lockstep.deploy.checker;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A broken promise, with the requests, answers and events that show it. */
+record Finding(Rule rule, String subject, List<String> evidence)
+{
+    enum Rule
+    {
+        REJECT_HAD_EFFECT("a rejected request had an effect"),
+        COPIES_DISAGREE("one copy of a request was rejected and another succeeded"),
+        APPLIED_TWICE("a request was applied twice"),
+        SUCCESS_WITHOUT_EFFECT("a success had no effect"),
+        EFFECT_WITHOUT_REQUEST("an effect belongs to no request"),
+        REPEAT_NOT_MARKED("a repeat does not say that it is one"),
+        WRONG_DESCRIPTION("a success describes something else than its effect"),
+        WRONG_READ("a read lacks an earlier answer, or shows a state that never was"),
+        MISSING_REPORT("an unbroken stream lacks a report"),
+        NOT_FINAL("the last report of an ended order is not final"),
+        QUANTITY_CHANGES("the reports of an order have different quantities"),
+        WRONG_MESSAGE("a stream message is wrong, repeated or out of order");
+
+        private final String text;
+
+        Rule(final String text)
+        {
+            this.text = text;
+        }
+
+        /** @return false if it is about an answer. */
+        boolean isAboutStream()
+        {
+            return compareTo(MISSING_REPORT) >= 0;
+        }
+
+        @Override
+        public String toString()
+        {
+            return text;
+        }
+    }
+
+    @Override
+    public String toString()
+    {
+        return rule + ": " + subject + evidence.stream().map((line) -> "\n    " + line).collect(Collectors.joining());
+    }
+}

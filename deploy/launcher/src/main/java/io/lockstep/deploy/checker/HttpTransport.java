@@ -1,0 +1,142 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.demo.HttpApi;
+import io.lockstep.deploy.parts.Json;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+
+/**
+ * HTTP over plain sockets. The JDK's clients send a request again by themselves when a connection breaks, which would
+ * hide a copy from the history, and their connections cannot be cut.
+ */
+final class HttpTransport implements Transport, AutoCloseable
+{
+    private record Connection(Socket socket, InputStream in)
+    {
+    }
+
+    private final int port;
+    private final Function<Request, HttpApi.Key> keys;
+    private final History history;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+
+    HttpTransport(final int port, final Function<Request, HttpApi.Key> keys, final History history)
+    {
+        this.port = port;
+        this.keys = keys;
+        this.history = history;
+    }
+
+    @Override
+    public void send(final Request request, final AnswerHandler handler)
+    {
+        threads.execute(history.guarded(() -> exchange(request, handler)));
+    }
+
+    private void exchange(final Request request, final AnswerHandler handler)
+    {
+        final HttpApi.Key key = keys.apply(request);
+        final GatewayCall call = GatewayCall.of(request);
+        final String query = call.query((value) -> URLEncoder.encode(value, StandardCharsets.UTF_8));
+        final String text = call.httpMethod() + ' ' + call.path() + '?' + query + "&signature=" + key.sign(query) +
+            " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\nX-MBX-APIKEY: " + key.name() + "\r\n\r\n";
+        Connection connection = idle.poll();
+        try
+        {
+            connection = null == connection ? connect() : connection;
+            connection.socket().getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+            final int status = Integer.parseInt(line(connection.in()).split(" ")[1]);
+            final String body = body(connection.in());
+            idle.add(connection);
+            history.read(request, body, () -> GatewayAnswers.verdicts(request, status, Json.parse(body)), handler);
+        }
+        catch (final IOException ex)
+        {
+            if (null != connection)
+            {
+                close(connection);
+            }
+            final Verdict.Outcome outcome = null == connection ? Verdict.Outcome.NOT_SENT : Verdict.Outcome.UNKNOWN;
+            handler.onAnswer(Verdict.onAll(request, outcome, "no answer"), ex.toString());
+        }
+    }
+
+    private Connection connect() throws IOException
+    {
+        final Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(TIMEOUT_MS);
+        final Connection connection = new Connection(socket, new BufferedInputStream(socket.getInputStream()));
+        open.add(connection);
+        return connection;
+    }
+
+    private static String body(final InputStream in) throws IOException
+    {
+        final String name = "content-length:";
+        int length = 0;
+        for (String header = line(in); !header.isEmpty(); header = line(in))
+        {
+            if (header.regionMatches(true, 0, name, 0, name.length()))
+            {
+                length = Integer.parseInt(header.substring(name.length()).strip());
+            }
+        }
+        final byte[] body = in.readNBytes(length);
+        if (body.length < length)
+        {
+            throw new EOFException();
+        }
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
+    private static String line(final InputStream in) throws IOException
+    {
+        final StringBuilder line = new StringBuilder();
+        for (int next = in.read(); '\n' != next; next = in.read())
+        {
+            if (next < 0)
+            {
+                throw new EOFException();
+            }
+            line.append((char)next);
+        }
+        return line.toString().strip();
+    }
+
+    /** Close every connection, also those that wait for an answer. */
+    void cut()
+    {
+        idle.clear();
+        open.forEach(this::close);
+    }
+
+    private void close(final Connection connection)
+    {
+        open.remove(connection);
+        CloseHelper.quietClose(connection.socket());
+    }
+
+    @Override
+    public void close()
+    {
+        cut();
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,35 @@
+package io.lockstep.deploy.checker;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Checks a history against the events. A pure function: it reads no clock and asks no process. */
+final class Judge
+{
+    private Judge()
+    {
+    }
+
+    static List<Finding> findings(
+        final Collection<Attempt> attempts, final Collection<StreamRecording> streams, final EventLedger ledger)
+    {
+        final List<Finding> findings = new ArrayList<>();
+        final EffectJudge effects = new EffectJudge(attempts, ledger, findings::add);
+        effects.judge();
+
+        final ReadJudge reads = new ReadJudge(ledger, findings::add);
+        attempts.stream().filter((attempt) -> attempt.request().kind().isRead())
+            .forEach((attempt) -> reads.judge(attempt, effects.visibleTo(attempt)));
+
+        final Map<Long, List<Claim>> applied = effects.applied().collect(
+            Collectors.groupingBy((claim) -> claim.request().accountId()));
+        for (final StreamRecording stream : streams)
+        {
+            new StreamJudge(stream, ledger, findings::add).judge(applied.getOrDefault(stream.accountId, List.of()));
+        }
+        return findings;
+    }
+}

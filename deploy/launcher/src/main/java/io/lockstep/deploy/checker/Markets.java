@@ -1,0 +1,93 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.InstrumentRequest;
+import io.lockstep.deploy.cluster.BlockingClient;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.CommandFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/**
+ * The assets, markets and accounts of one seed. All scales are 0, and ticks and lots are 1, so every way in and the
+ * events have the same numbers.
+ *
+ * @param round counts the seeds on one exchange from 0.
+ */
+record Markets(int round)
+{
+    static final int BASE = 1;
+    static final int QUOTE = 2;
+    /** Accounts have none of it, except for a moment. */
+    static final int SCARCE = 3;
+    static final int CLIENTS = 36;
+
+    private static final List<String> ASSET_CODES = List.of("BASE", "QUOTE", "SCARCE");
+    private static final int MARKETS = CLIENTS + 2;
+    private static final long HIGHEST = 1_000_000;
+
+    static String assetCode(final int assetId)
+    {
+        return ASSET_CODES.get(assetId - 1);
+    }
+
+    static int assetId(final Object code)
+    {
+        return ASSET_CODES.indexOf(code) + 1;
+    }
+
+    static String symbol(final int instrumentId)
+    {
+        return "M" + instrumentId;
+    }
+
+    long accountId(final int client)
+    {
+        return 1_000L * (round + 1) + client;
+    }
+
+    /** @return the market in which all clients trade. */
+    int shared()
+    {
+        return round * MARKETS + 1;
+    }
+
+    /** @return the market of the scarce asset, which has no buyer. */
+    int scarce()
+    {
+        return shared() + 1;
+    }
+
+    /** @return a market that the client has for itself, so that it can arrange the book. */
+    int own(final int client)
+    {
+        return scarce() + 1 + client;
+    }
+
+    void create(final Instance instance)
+    {
+        final List<ToLongFunction<ExchangeClient>> commands = new ArrayList<>();
+        for (final String code : ASSET_CODES)
+        {
+            commands.add((admin) -> admin.createAsset(assetId(code), 0, code));
+        }
+        IntStream.range(shared(), shared() + MARKETS).forEach((id) -> commands.add((admin) -> admin.createInstrument(
+            new InstrumentRequest().instrumentId(id).symbol(symbol(id))
+                .baseAssetId(scarce() == id ? SCARCE : BASE).quoteAssetId(QUOTE).priceScale(0).quantityScale(0)
+                .tickSize(1).minPrice(1).maxPrice(HIGHEST).lotSize(1).minQuantity(1).maxQuantity(HIGHEST)
+                .minNotional(1).maxNotional(HIGHEST * HIGHEST).maxOpenOrders((int)HIGHEST)
+                .makerFeePpm(1_000).takerFeePpm(2_000))));
+        IntStream.range(0, CLIENTS).forEach((i) -> commands.add((admin) -> admin.createAccount(accountId(i), 0)));
+        try (BlockingClient admin = new BlockingClient(instance, "admin"))
+        {
+            final int applied = admin.sendAll(commands);
+            if (applied != commands.size())
+            {
+                throw new CommandFailure(
+                    "the markets cannot be made: " + applied + " of " + commands.size() + " commands were applied");
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.lockstep.deploy.checker;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** A read shows a state that held after the latest command whose answer had come before the read was sent. */
+final class ReadJudge
+{
+    private final EventLedger ledger;
+    private final Consumer<Finding> findings;
+
+    ReadJudge(final EventLedger ledger, final Consumer<Finding> findings)
+    {
+        this.ledger = ledger;
+        this.findings = findings;
+    }
+
+    /** @param sinceSeq the command that the read must include. */
+    void judge(final Attempt attempt, final long sinceSeq)
+    {
+        final Request request = attempt.request();
+        final Verdict verdict = attempt.verdicts().get(0);
+        final List<String> faults = new ArrayList<>();
+        // Clients read only the accounts and the recent orders that they have been told of.
+        if (Verdict.Outcome.REJECT == verdict.outcome())
+        {
+            faults.add("it was rejected");
+        }
+        for (final OrderFacts told : verdict.orders())
+        {
+            final RecordedOrder order = ledger.order(told.orderId());
+            if (null == order || order.accountId != request.accountId() ||
+                Kind.READ_ORDER == request.kind() && told.orderId() != request.target().orderId())
+            {
+                faults.add("order " + told.orderId() + " was not asked for");
+            }
+            else if (!order.heldSince(sinceSeq, told))
+            {
+                faults.addAll(order.describe());
+            }
+        }
+        for (final Balance told : verdict.balances())
+        {
+            final Timeline<Balance> balances = ledger.balances(request.accountId(), told.assetId());
+            if (!balances.heldSince(sinceSeq, told::equals))
+            {
+                faults.add("the events had " + balances.entries.get(balances.indexAt(sinceSeq)));
+            }
+        }
+        if (faults.isEmpty() && verdict.isSuccess() && Kind.READ_OPEN_ORDERS == request.kind() &&
+            !wereTheOpenOrders((Action.Read)request.actions().get(0), verdict.orders(), sinceSeq))
+        {
+            faults.add("these were never the open orders since then");
+        }
+        if (!faults.isEmpty())
+        {
+            faults.add(0, new Claim(attempt, verdict).toString());
+            findings.accept(new Finding(
+                Finding.Rule.WRONG_READ, "account " + request.accountId() + ", after event " + sinceSeq, faults));
+        }
+    }
+
+    private boolean wereTheOpenOrders(final Action.Read read, final List<OrderFacts> told, final long sinceSeq)
+    {
+        final Set<RecordedOrder> listed = new HashSet<>();
+        long earliestSeq = sinceSeq;
+        long endSeq = RecordedOrder.NEVER;
+        for (final OrderFacts facts : told)
+        {
+            final RecordedOrder order = ledger.order(facts.orderId());
+            listed.add(order);
+            earliestSeq = Math.max(earliestSeq, order.placedSeq());
+            endSeq = Math.min(endSeq, order.closedSeq());
+        }
+        // An order that is not listed puts the moment of the read off until its end.
+        for (final RecordedOrder order : ledger.orders(read.accountId()))
+        {
+            if (order.instrumentId == read.instrumentId() && order.placedSeq() <= earliestSeq &&
+                !listed.contains(order))
+            {
+                earliestSeq = Math.max(earliestSeq, order.closedSeq());
+            }
+        }
+        return listed.size() == told.size() && earliestSeq < endSeq;
+    }
+}

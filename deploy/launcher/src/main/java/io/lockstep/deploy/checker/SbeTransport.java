@@ -1,0 +1,217 @@
+package io.lockstep.deploy.checker;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.ExchangeListener;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.sbe.client.BalanceReportDecoder;
+import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.RejectCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/** Sessions of {@link ExchangeClient} with its default resends, one for each wrong clock. One thread polls them. */
+final class SbeTransport implements Transport, AutoCloseable
+{
+    private record Pending(
+        Request request, AnswerHandler handler, long deadlineNs, Map<Long, OrderFacts> orders, List<Balance> balances)
+    {
+    }
+
+    private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    private final Path aeronDir;
+    private final MediaDriver driver;
+    private final Map<Long, Session> sessionsByClockErrorMs = new HashMap<>();
+    private final Queue<Pending> queue = new ConcurrentLinkedQueue<>();
+    private final Thread thread;
+    private volatile boolean isClosed;
+
+    SbeTransport(final Instance instance, final History history)
+    {
+        aeronDir = instance.aeronDir("tool-checker-" + ProcessHandle.current().pid());
+        driver = MediaDriver.launch(new MediaDriver.Context()
+            .aeronDirectoryName(aeronDir.toString())
+            .threadingMode(ThreadingMode.SHARED)
+            .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
+            .dirDeleteOnStart(true)
+            .dirDeleteOnShutdown(true));
+        try
+        {
+            for (final long errorMs : Trader.CLOCK_ERRORS_MS)
+            {
+                sessionsByClockErrorMs.put(errorMs, new Session(instance, errorMs));
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            closeSessions();
+            throw new CommandFailure("no session with the cluster: " + ex.getMessage(), ex);
+        }
+        thread = new Thread(history.guarded(this::run), "sbe-clients");
+        thread.start();
+    }
+
+    @Override
+    public void send(final Request request, final AnswerHandler handler)
+    {
+        queue.add(new Pending(request, handler, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS / 2),
+            new LinkedHashMap<>(), new ArrayList<>()));
+    }
+
+    private void run()
+    {
+        while (!isClosed)
+        {
+            queue.removeIf((pending) ->
+                sessionsByClockErrorMs.get(Trader.clockErrorMs(pending.request().accountId())).offer(pending));
+            if (0 == sessionsByClockErrorMs.values().stream().mapToInt((session) -> session.client.poll()).sum())
+            {
+                LockSupport.parkNanos(IDLE_NS);
+            }
+        }
+    }
+
+    /** @return the copies that the library has sent by itself. Call after {@link #close}. */
+    long resendCount()
+    {
+        return sessionsByClockErrorMs.values().stream().mapToLong((session) -> session.client.resendCount()).sum();
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        Await.until(TIMEOUT_MS, () -> !thread.isAlive());
+        closeSessions();
+    }
+
+    private void closeSessions()
+    {
+        sessionsByClockErrorMs.values().forEach((session) -> CloseHelper.quietClose(session.client));
+        CloseHelper.quietClose(driver);
+        DirectoryTree.delete(aeronDir);
+    }
+
+    private final class Session implements ExchangeListener
+    {
+        private final ExchangeClient client;
+        /** A command whose outcome was unknown stays, because its answer may come late. */
+        private final Map<Long, Pending> sent = new HashMap<>();
+
+        Session(final Instance instance, final long clockErrorMs)
+        {
+            final PortLayout ports = instance.settings().ports();
+            client = ExchangeClient.connect(new ExchangeClient.Context()
+                .ingressEndpoints(ports.clusterIngress())
+                .egressChannel("aeron:udp?endpoint=" + ports.clientHost() + ":0|term-length=1m")
+                .aeronDirectoryName(aeronDir.toString())
+                .keyFile(instance.clusterKeyFile(Instance.GATEWAY))
+                .connectTimeoutNs(TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS))
+                .epochNanoClock(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + clockErrorMs))
+                .listener(this));
+        }
+
+        /** @return false if it must be offered again. */
+        boolean offer(final Pending pending)
+        {
+            final long correlationId = SbeCommands.send(client, pending.request());
+            if (correlationId >= 0)
+            {
+                sent.put(correlationId, pending);
+                return true;
+            }
+            final boolean isOverdue = System.nanoTime() - pending.deadlineNs() > 0;
+            if (isOverdue)
+            {
+                answer(pending, Verdict.of(Verdict.Outcome.NOT_SENT, "no session"));
+            }
+            return isOverdue;
+        }
+
+        private void answer(final Pending pending, final Verdict verdict)
+        {
+            pending.handler().onAnswer(List.of(verdict), verdict.toString());
+        }
+
+        @Override
+        public void onExecutionReport(final ExecutionReportDecoder report)
+        {
+            final Pending pending = sent.get(report.correlationId());
+            if (null == pending)
+            {
+                return;
+            }
+            pending.orders().put(report.orderId(), new OrderFacts(report.orderId(), report.orderStatus(),
+                EventReader.orZero(report.price()), EventReader.orZero(report.quantity()), report.cumQuantity(),
+                report.cumQuoteAmount()));
+            if (Bool.TRUE == report.lastOfCommand())
+            {
+                sent.remove(report.correlationId());
+                final List<OrderFacts> orders = List.copyOf(pending.orders().values());
+                answer(pending, new Verdict(Verdict.Outcome.SUCCESS, "", Bool.TRUE == report.duplicate(),
+                    orders.get(0).orderId(), report.eventSeq(), 0, 0, orders, null, List.of()));
+            }
+        }
+
+        @Override
+        public void onCommandResult(final CommandResultDecoder result)
+        {
+            final Pending pending = sent.remove(result.correlationId());
+            if (null == pending)
+            {
+                return;
+            }
+            if (RejectCode.NONE != result.code())
+            {
+                answer(pending, Verdict.rejected(result.code().name()));
+                return;
+            }
+            final List<Balance> balances = pending.request().actions().get(0) instanceof Action.Money money ?
+                List.of(new Balance(money.assetId(), result.available(), result.held())) : List.of();
+            answer(pending, new Verdict(Verdict.Outcome.SUCCESS, "", Bool.TRUE == result.duplicate(),
+                EventReader.orZero(result.orderId()), result.eventSeq(), 0, result.affectedOrders(), List.of(), null,
+                balances));
+        }
+
+        @Override
+        public void onBalanceReport(final BalanceReportDecoder report)
+        {
+            final Pending pending = sent.get(report.correlationId());
+            final boolean isLast = Bool.TRUE == report.lastOfCommand();
+            if (null != pending)
+            {
+                report.balances().forEach(
+                    (each) -> pending.balances().add(new Balance(each.assetId(), each.available(), each.held())));
+                if (isLast)
+                {
+                    answer(sent.remove(report.correlationId()), new Verdict(
+                        Verdict.Outcome.SUCCESS, "", false, 0, 0, 0, 0, List.of(), null, pending.balances()));
+                }
+            }
+        }
+
+        @Override
+        public void onOutcomeUnknown(final long correlationId, final int templateId)
+        {
+            answer(sent.get(correlationId), Verdict.of(Verdict.Outcome.UNKNOWN, "no answer"));
+        }
+    }
+}

@@ -1,0 +1,421 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.sbe.common.BalanceReason;
+import io.lockstep.sbe.common.ContingencyType;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** The things that one client does, in an order that follows from the seed. Used from one thread. */
+final class Scenarios
+{
+    private static final long MID_PRICE = 100;
+    private static final long WEALTH = 1_000_000_000;
+    private static final int SCARCE_PRICE = 1_000;
+    /** Over HTTP each request under way takes a connection. */
+    private static final Map<Way, Integer> PIPELINE_DEPTHS = Map.of(Way.HTTP, 4, Way.WEBSOCKET, 40, Way.SBE, 200);
+    private static final long HEAL_AFTER_MS = 300;
+    private static final List<Kind> ORDER_KINDS = List.of(
+        Kind.LIMIT, Kind.LIMIT, Kind.LIMIT, Kind.LIMIT_IOC, Kind.LIMIT_FOK, Kind.LIMIT_GTD, Kind.LIMIT_MAKER,
+        Kind.ICEBERG, Kind.MARKET, Kind.MARKET_BY_QUOTE, Kind.STOP, Kind.STOP_LIMIT, Kind.TRAILING_STOP,
+        Kind.ORDER_WITHOUT_ID);
+
+    private final Trader trader;
+    private final Markets markets;
+    private final int client;
+    private final long accountId;
+    private final Random random;
+    private final List<Runnable> deck = new ArrayList<>();
+    private int nextCard;
+    /** Rises, so that money left behind by an unknown outcome does not pay for the next request. */
+    private long scarceAmount;
+
+    Scenarios(final Trader trader, final Markets markets, final int client, final Random random)
+    {
+        this.trader = trader;
+        this.markets = markets;
+        this.client = client;
+        this.accountId = trader.accountId();
+        this.random = random;
+        ORDER_KINDS.forEach((kind) -> deck.add(() -> placeAndRead(kind)));
+        for (final Kind kind : List.of(Kind.OCO, Kind.OTO, Kind.OTOCO))
+        {
+            deck.add(() -> placeList(kind));
+        }
+        for (final Kind kind : List.of(
+            Kind.CANCEL, Kind.REPLACE, Kind.CANCEL_THEN_PLACE, Kind.AMEND, Kind.AMEND_AND_RENAME, Kind.MOVE))
+        {
+            deck.add(() -> placeAndChange(kind));
+        }
+        deck.addAll(List.of(this::batch, this::cancelAll, this::reuseId, this::replaceUnderOwnId, this::spendBudget,
+            this::moveMoney, this::withdrawInTwoPhases, this::askTooEarly, this::pipeline));
+    }
+
+    void begin()
+    {
+        trader.prefer(Way.SBE);
+        trader.insist(Kind.DEPOSIT, money(BalanceReason.DEPOSIT, Markets.BASE, WEALTH, trader.newId()));
+        trader.insist(Kind.DEPOSIT, money(BalanceReason.DEPOSIT, Markets.QUOTE, WEALTH, trader.newId()));
+    }
+
+    void playNext()
+    {
+        if (0 == nextCard)
+        {
+            Collections.shuffle(deck, random);
+        }
+        trader.prefer(Way.values()[random.nextInt(Way.KAFKA.ordinal())]);
+        deck.get(nextCard).run();
+        nextCard = (nextCard + 1) % deck.size();
+        trader.sendLateCopies();
+    }
+
+    /** Leave no order that could change later. */
+    void closeOrders()
+    {
+        trader.prefer(Way.HTTP);
+        for (final int market : new int[]{markets.shared(), markets.scarce(), markets.own(client)})
+        {
+            trader.insist(Kind.CANCEL_ALL, new Action.CancelAll(accountId, market));
+        }
+    }
+
+    /** @return the update that a last deposit causes: a stream that has told it has told everything. */
+    StreamRecording.BalanceUpdate markEnd()
+    {
+        trader.insist(Kind.DEPOSIT, money(BalanceReason.DEPOSIT, Markets.QUOTE, WEALTH + 1, trader.newId()));
+        return new StreamRecording.BalanceUpdate(Markets.QUOTE, WEALTH + 1);
+    }
+
+    private void placeAndRead(final Kind kind)
+    {
+        final Verdict placed = place(kind, markets.shared(), terms(kind));
+        if (placed.isSuccess() && random.nextBoolean())
+        {
+            readOrder(placed.orderId());
+        }
+    }
+
+    private OrderTerms terms(final Kind kind)
+    {
+        final String id = Kind.ORDER_WITHOUT_ID == kind ? "" : trader.newId();
+        final Side side = side();
+        final long quantity = quantity();
+        final OrderTerms limit = OrderTerms.limit(id, side, away(side, random.nextInt(9) - 3), quantity);
+        final boolean isLoss = random.nextBoolean();
+        final long stopPrice = away(side, (isLoss ? -1 : 1) * (1 + random.nextInt(4)));
+        return switch (kind)
+        {
+            case LIMIT_IOC, ORDER_WITHOUT_ID -> limit.lasting(TimeInForce.IOC, 0);
+            case LIMIT_FOK -> limit.lasting(TimeInForce.FOK, 0);
+            case LIMIT_GTD -> limit.lasting(TimeInForce.GTD, System.currentTimeMillis() + 200 + random.nextInt(2_000));
+            case LIMIT_MAKER -> OrderTerms.of(id, side, OrderType.LIMIT_MAKER, limit.price(), quantity, 0);
+            case ICEBERG -> limit.showing(quantity / 3 + 1);
+            case MARKET -> OrderTerms.of(id, side, OrderType.MARKET, 0, quantity, 0);
+            case MARKET_BY_QUOTE -> OrderTerms.marketByQuote(id, side, 1 + random.nextInt(40 * (int)MID_PRICE));
+            case STOP -> OrderTerms.of(
+                id, side, isLoss ? OrderType.STOP_LOSS : OrderType.TAKE_PROFIT, 0, quantity, stopPrice);
+            case STOP_LIMIT -> OrderTerms.of(id, side, isLoss ? OrderType.STOP_LOSS_LIMIT : OrderType.TAKE_PROFIT_LIMIT,
+                limit.price(), quantity, stopPrice);
+            case TRAILING_STOP ->
+                OrderTerms.of(id, side, OrderType.STOP_LOSS, 0, quantity, 0).trailing(100 + random.nextInt(300));
+            default -> limit;
+        };
+    }
+
+    private void placeList(final Kind kind)
+    {
+        final String id = trader.newId();
+        final Side side = side();
+        final long quantity = quantity();
+        final List<OrderTerms> orders = new ArrayList<>();
+        if (Kind.OCO != kind)
+        {
+            orders.add(OrderTerms.limit(id + ".w", opposite(side), away(opposite(side), random.nextInt(6) - 2),
+                quantity));
+        }
+        orders.add(
+            OrderTerms.of(id + ".p", side, OrderType.LIMIT_MAKER, away(side, 2 + random.nextInt(4)), quantity, 0));
+        if (Kind.OTO != kind)
+        {
+            orders.add(OrderTerms.of(id + ".s", side, OrderType.STOP_LOSS, 0, quantity,
+                away(side, -2 - random.nextInt(4))));
+        }
+        final Request request = trader.request(kind, Request.Target.NONE,
+            new Action.PlaceList(accountId, markets.shared(), id, ContingencyType.valueOf(kind.name()), orders));
+        final Verdict placed = trader.ask(request);
+        if (random.nextBoolean())
+        {
+            trader.ask(trader.request(
+                Kind.CANCEL_LIST, target(placed, id), new Action.Cancel(accountId, markets.shared(), id)));
+            sometimesRepeat(request);
+        }
+    }
+
+    /** Change an order that may trade meanwhile, then send the request that placed it again. */
+    private void placeAndChange(final Kind kind)
+    {
+        final int market = markets.shared();
+        final Side side = side();
+        final String id = trader.newId();
+        final OrderTerms terms = OrderTerms.limit(id, side, away(side, 1 + random.nextInt(5)), quantity());
+        final Request request = placement(Kind.LIMIT, market, terms);
+        final Verdict placed = trader.ask(request);
+        final long price = away(side, -random.nextInt(3));
+        final OrderTerms next = OrderTerms.limit(trader.newId(), side, price, quantity());
+        final Action cancel = new Action.Cancel(accountId, market, id);
+        final Action[] actions = switch (kind)
+        {
+            case REPLACE -> new Action[]{new Action.Place(accountId, market, next, id)};
+            case CANCEL_THEN_PLACE -> new Action[]{cancel, new Action.Place(accountId, market, next, "")};
+            case AMEND, AMEND_AND_RENAME -> new Action[]{new Action.Amend(
+                accountId, market, id, terms.quantity() - 1, Kind.AMEND == kind ? "" : next.clientOrderId())};
+            case MOVE -> new Action[]{new Action.Move(accountId, market, id, price)};
+            default -> new Action[]{cancel};
+        };
+        trader.ask(trader.request(kind, target(placed, id), actions));
+        sometimesRepeat(request);
+        if (placed.isSuccess())
+        {
+            readOrder(placed.orderId());
+        }
+    }
+
+    private void sometimesRepeat(final Request request)
+    {
+        if (random.nextInt(3) == 0)
+        {
+            trader.await(random.nextInt(3) == 0 ? trader.retry(request) : trader.copy(request));
+        }
+    }
+
+    private void batch()
+    {
+        final List<OrderTerms> orders = Stream.of(Kind.LIMIT, Kind.LIMIT_MAKER, Kind.MARKET).map(this::terms).toList();
+        trader.ask(trader.request(Kind.BATCH_PLACE, Request.Target.NONE, orders.stream()
+            .map((terms) -> new Action.Place(accountId, markets.shared(), terms, "")).toArray(Action[]::new)));
+        trader.ask(trader.request(Kind.BATCH_CANCEL, Request.Target.NONE,
+            new Action.Cancel(accountId, markets.shared(), orders.get(0).clientOrderId()),
+            new Action.Cancel(accountId, markets.shared(), orders.get(1).clientOrderId())));
+    }
+
+    private void cancelAll()
+    {
+        read(Kind.READ_OPEN_ORDERS, Request.Target.NONE);
+        final Request request =
+            trader.request(Kind.CANCEL_ALL, Request.Target.NONE, new Action.CancelAll(accountId, markets.shared()));
+        trader.ask(request);
+        // A copy must spare this one.
+        place(Kind.LIMIT, markets.shared(), terms(Kind.LIMIT));
+        sometimesRepeat(request);
+    }
+
+    /** Give one id to an order that ends, to the same order again, and to another. */
+    private void reuseId()
+    {
+        final int market = markets.shared();
+        final Kind kind = random.nextBoolean() ? Kind.MARKET : Kind.LIMIT;
+        final OrderTerms terms = terms(kind);
+        final String id = terms.clientOrderId();
+        final Request first = placement(kind, market, terms);
+        trader.ask(first);
+        final Request cancel =
+            trader.request(Kind.CANCEL, new Request.Target(0, id), new Action.Cancel(accountId, market, id));
+        trader.ask(cancel);
+        trader.await(trader.retry(first));
+        place(Kind.LIMIT, market, OrderTerms.limit(trader.reuse(id), terms.side(), away(terms.side(), 7), quantity()));
+        // Neither may touch the order that has the id now.
+        trader.await(trader.copy(random.nextBoolean() ? cancel : first));
+    }
+
+    /** Replace an order by one with the same id that fills in part, then send the same bytes again. */
+    private void replaceUnderOwnId()
+    {
+        final int market = markets.own(client);
+        final String id = trader.newId();
+        place(Kind.LIMIT, market, OrderTerms.limit(trader.newId(), Side.SELL, 6, 4));
+        place(Kind.LIMIT, market, OrderTerms.limit(id, Side.BUY, 4, 5));
+        final Request request = trader.request(Kind.CANCEL_THEN_PLACE, new Request.Target(0, id),
+            new Action.Cancel(accountId, market, id),
+            new Action.Place(accountId, market, OrderTerms.limit(trader.reuse(id), Side.BUY, 6, 5), ""));
+        trader.await(trader.send(request));
+        trader.await(trader.copy(request));
+        clear(market);
+    }
+
+    /** The rest of the budget affords a lot at the last price but none at the next, so no trade ends the order. */
+    private void spendBudget()
+    {
+        final int market = markets.own(client);
+        place(Kind.LIMIT, market, OrderTerms.limit(trader.newId(), Side.SELL, 5, 3));
+        place(Kind.LIMIT, market, OrderTerms.limit(trader.newId(), Side.SELL, 6, 3));
+        place(Kind.MARKET_BY_QUOTE, market, OrderTerms.marketByQuote(trader.newId(), Side.BUY, 20));
+        clear(market);
+    }
+
+    private void clear(final int market)
+    {
+        trader.ask(trader.request(Kind.CANCEL_ALL, Request.Target.NONE, new Action.CancelAll(accountId, market)));
+    }
+
+    private void pipeline()
+    {
+        Stream.generate(() -> ORDER_KINDS.get(random.nextInt(ORDER_KINDS.size())))
+            .limit(PIPELINE_DEPTHS.get(trader.preferredWay()))
+            .map((kind) -> trader.send(placement(kind, markets.shared(), terms(kind)))).toList().forEach(trader::await);
+        read(Kind.READ_BALANCES, Request.Target.NONE);
+    }
+
+    private void moveMoney()
+    {
+        sometimesPreferKafka();
+        final String id = trader.newId();
+        final long amount = 1 + random.nextInt(1_000);
+        ask(Kind.DEPOSIT, money(BalanceReason.DEPOSIT, Markets.QUOTE, amount, id));
+        final String nextId = random.nextInt(4) == 0 ? trader.reuse(id) : trader.newId();
+        ask(Kind.WITHDRAWAL, money(BalanceReason.WITHDRAWAL, Markets.BASE, amount, nextId));
+        final long payee = markets.accountId((client + 1 + random.nextInt(Markets.CLIENTS - 1)) % Markets.CLIENTS);
+        final Action transfer =
+            new Action.Money(accountId, BalanceReason.TRANSFER_OUT, Markets.QUOTE, amount, trader.newId(), payee);
+        if (random.nextInt(4) == 0)
+        {
+            trader.askOutsideWindow(trader.request(Kind.TRANSFER, Request.Target.NONE, transfer));
+        }
+        ask(Kind.TRANSFER, transfer);
+        read(Kind.READ_BALANCES, Request.Target.NONE);
+    }
+
+    private void withdrawInTwoPhases()
+    {
+        final String id = trader.newId();
+        final long amount = 1 + random.nextInt(1_000);
+        final Request hold = trader.request(
+            Kind.HOLD, Request.Target.NONE, money(BalanceReason.WITHDRAWAL_HOLD, Markets.QUOTE, amount, id));
+        final Action settle = money(BalanceReason.WITHDRAWAL_SETTLE, Markets.QUOTE, amount, id);
+        final Action release = money(BalanceReason.WITHDRAWAL_RELEASE, Markets.QUOTE, amount, id);
+        final boolean isSettled = random.nextBoolean();
+        if (random.nextInt(4) == 0)
+        {
+            ask(Kind.SETTLE, settle);
+        }
+        trader.ask(hold);
+        ask(isSettled ? Kind.SETTLE : Kind.RELEASE, isSettled ? settle : release);
+        if (random.nextInt(4) == 0)
+        {
+            ask(isSettled ? Kind.RELEASE : Kind.SETTLE, isSettled ? release : settle);
+        }
+        sometimesRepeat(hold);
+    }
+
+    private void askTooEarly()
+    {
+        sometimesPreferKafka();
+        askTooEarly(random.nextBoolean(), true);
+    }
+
+    /** Do so while answers are held back, so that the only copies are those of the exchange's own parts. */
+    void askTooEarlyOnce(final Way way, final boolean isOrder)
+    {
+        trader.prefer(way);
+        askTooEarly(isOrder, false);
+    }
+
+    /** Withdraw or sell what the account lacks, and deposit it a moment later. */
+    private void askTooEarly(final boolean isOrder, final boolean sendsCopy)
+    {
+        final long amount = ++scarceAmount;
+        final Request early = isOrder ?
+            placement(Kind.LIMIT, markets.scarce(), OrderTerms.limit(trader.newId(), Side.SELL, SCARCE_PRICE, amount)) :
+            trader.request(Kind.WITHDRAWAL, Request.Target.NONE,
+                money(BalanceReason.WITHDRAWAL, Markets.SCARCE, amount, trader.newId()));
+        final CompletableFuture<Verdict> answer = trader.send(early);
+        Trader.poll(answer, HEAL_AFTER_MS);
+        final Action deposit = money(BalanceReason.DEPOSIT, Markets.SCARCE, amount, trader.newId());
+        trader.await(trader.send(trader.request(Kind.DEPOSIT, Request.Target.NONE, deposit)));
+        trader.await(answer);
+        if (sendsCopy)
+        {
+            trader.await(trader.copy(early));
+        }
+        trader.prefer(Way.SBE);
+        if (isOrder)
+        {
+            clear(markets.scarce());
+        }
+        final Verdict balances = read(Kind.READ_BALANCES, Request.Target.NONE);
+        balances.balances().stream().filter((left) -> Markets.SCARCE == left.assetId() && left.available() > 0)
+            .forEach((left) -> ask(
+                Kind.WITHDRAWAL, money(BalanceReason.WITHDRAWAL, Markets.SCARCE, left.available(), trader.newId())));
+    }
+
+    private void sometimesPreferKafka()
+    {
+        if (random.nextInt(5) == 0)
+        {
+            trader.prefer(Way.KAFKA);
+        }
+    }
+
+    private Request placement(final Kind kind, final int market, final OrderTerms terms)
+    {
+        return trader.request(kind, Request.Target.NONE, new Action.Place(accountId, market, terms, ""));
+    }
+
+    private Verdict place(final Kind kind, final int market, final OrderTerms terms)
+    {
+        return trader.ask(placement(kind, market, terms));
+    }
+
+    private void ask(final Kind kind, final Action action)
+    {
+        trader.ask(trader.request(kind, Request.Target.NONE, action));
+    }
+
+    private void readOrder(final long orderId)
+    {
+        read(Kind.READ_ORDER, new Request.Target(orderId, ""));
+    }
+
+    private Verdict read(final Kind kind, final Request.Target target)
+    {
+        return trader.ask(trader.request(kind, target, new Action.Read(accountId, markets.shared())));
+    }
+
+    private Request.Target target(final Verdict placed, final String clientId)
+    {
+        return new Request.Target(random.nextBoolean() ? placed.orderId() : 0, clientId);
+    }
+
+    private Action money(final BalanceReason reason, final int assetId, final long amount, final String id)
+    {
+        return new Action.Money(accountId, reason, assetId, amount, id, 0);
+    }
+
+    private Side side()
+    {
+        return random.nextBoolean() ? Side.BUY : Side.SELL;
+    }
+
+    private static Side opposite(final Side side)
+    {
+        return Side.BUY == side ? Side.SELL : Side.BUY;
+    }
+
+    private long quantity()
+    {
+        return 3 + random.nextInt(30);
+    }
+
+    /** @return a price so many ticks from the middle, on the side where such an order rests. */
+    private static long away(final Side side, final int ticks)
+    {
+        return Side.BUY == side ? MID_PRICE - ticks : MID_PRICE + ticks;
+    }
+}

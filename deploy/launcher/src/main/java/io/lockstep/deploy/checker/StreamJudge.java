@@ -1,0 +1,209 @@
+package io.lockstep.deploy.checker;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Between its start and its end a stream has every report once, in order, and true. */
+final class StreamJudge
+{
+    private final StreamRecording stream;
+    private final EventLedger ledger;
+    private final Consumer<Finding> findings;
+    /** The span of events that the stream must cover. */
+    private long fromSeq = Long.MAX_VALUE;
+    private long toSeq;
+
+    StreamJudge(final StreamRecording stream, final EventLedger ledger, final Consumer<Finding> findings)
+    {
+        this.stream = stream;
+        this.ledger = ledger;
+        this.findings = findings;
+    }
+
+    /** @param applied the account's successes. */
+    void judge(final List<Claim> applied)
+    {
+        findSpan(applied);
+        final Map<Long, List<StreamRecording.Report>> told = new HashMap<>();
+        long lastSeq = 0;
+        for (final StreamRecording.Report report : stream.reports)
+        {
+            told.computeIfAbsent(report.facts().orderId(), (id) -> new ArrayList<>()).add(report);
+            if (report.eventSeq() < lastSeq)
+            {
+                add(Finding.Rule.WRONG_MESSAGE, report + " follows event " + lastSeq);
+            }
+            lastSeq = report.eventSeq();
+        }
+        for (final RecordedOrder order : ledger.orders(stream.accountId))
+        {
+            judgeOrder(order, Objects.requireNonNullElse(told.remove(order.orderId), List.of()));
+        }
+        told.values().forEach((reports) -> add(Finding.Rule.WRONG_MESSAGE, "no order of the account: " + reports));
+        judgePositions();
+        judgeUpdates();
+        judgeLists();
+    }
+
+    private void findSpan(final List<Claim> applied)
+    {
+        if (!stream.reports.isEmpty())
+        {
+            // A connection may break between two reports of one event.
+            fromSeq = stream.reports.get(0).eventSeq();
+            toSeq = stream.reports.get(stream.reports.size() - 1).eventSeq() - 1;
+        }
+        for (final Claim claim : applied)
+        {
+            if (claim.firstAskedNs > stream.subscribedNs)
+            {
+                fromSeq = Math.min(fromSeq, claim.effect.command().firstSeq);
+                toSeq = stream.isUnbroken ? Math.max(toSeq, claim.effect.command().lastSeq) : toSeq;
+            }
+        }
+    }
+
+    private boolean covers(final Command command)
+    {
+        return fromSeq <= command.firstSeq && command.lastSeq <= toSeq;
+    }
+
+    private void judgeOrder(final RecordedOrder order, final List<StreamRecording.Report> told)
+    {
+        final Set<Finding.Rule> broken = EnumSet.noneOf(Finding.Rule.class);
+        int next = 0;
+        for (final Timeline.Entry<StreamRecording.Report> entry : order.reports.entries)
+        {
+            final StreamRecording.Report due = entry.value();
+            if (next < told.size() && told.get(next).eventSeq() == due.eventSeq())
+            {
+                final StreamRecording.Report report = told.get(next++);
+                if (due.facts().isFinal() && !report.facts().isFinal())
+                {
+                    broken.add(Finding.Rule.NOT_FINAL);
+                }
+                else if (!due.facts().isToldBy(report.facts()) || !Objects.equals(due.fill(), report.fill()) ||
+                    !due.executionType().equals(report.executionType()))
+                {
+                    broken.add(Finding.Rule.WRONG_MESSAGE);
+                }
+            }
+            else if (fromSeq <= due.eventSeq() && due.eventSeq() <= toSeq)
+            {
+                broken.add(Finding.Rule.MISSING_REPORT);
+            }
+        }
+        if (next < told.size())
+        {
+            broken.add(Finding.Rule.WRONG_MESSAGE);
+        }
+        // The events give every other order a quantity, which was compared above.
+        if (0 == order.terms.quantity() &&
+            told.stream().map((report) -> report.facts().quantity()).distinct().count() > 1)
+        {
+            broken.add(Finding.Rule.QUANTITY_CHANGES);
+        }
+        for (final Finding.Rule rule : broken)
+        {
+            final List<String> evidence = new ArrayList<>(order.describe());
+            told.forEach((report) -> evidence.add("told  " + report));
+            findings.accept(new Finding(rule, "account " + stream.accountId + ", " + order.terms, evidence));
+        }
+    }
+
+    private void judgePositions()
+    {
+        for (final int assetId : List.of(Markets.BASE, Markets.QUOTE, Markets.SCARCE))
+        {
+            final List<Timeline.Entry<Balance>> entries = ledger.balances(stream.accountId, assetId).entries;
+            // A command is told by its last value, and need not be if it leaves the balance as it was.
+            final List<Timeline.Entry<Balance>> changes = new ArrayList<>();
+            for (int i = 0; i < entries.size(); i++)
+            {
+                if (i + 1 == entries.size() || entries.get(i + 1).command() != entries.get(i).command())
+                {
+                    addIfOther(changes, entries.get(i), Timeline.Entry::value);
+                }
+            }
+            final List<Balance> toldChanges = new ArrayList<>();
+            stream.positions.stream().filter((balance) -> assetId == balance.assetId())
+                .forEach((balance) -> addIfOther(toldChanges, balance, Function.identity()));
+            judgeSeries("outboundAccountPosition", changes, toldChanges);
+        }
+    }
+
+    private static <T> void addIfOther(final List<T> list, final T element, final Function<T, Balance> value)
+    {
+        if (list.isEmpty() || !value.apply(list.get(list.size() - 1)).equals(value.apply(element)))
+        {
+            list.add(element);
+        }
+    }
+
+    private void judgeUpdates()
+    {
+        judgeSeries("balanceUpdate", ledger.updates(stream.accountId).entries, stream.updates);
+    }
+
+    /** These messages have no sequence number. They must be a run of the recorded values that has all in the span. */
+    private <T> void judgeSeries(final String name, final List<Timeline.Entry<T>> entries, final List<T> told)
+    {
+        final List<T> due = entries.stream().filter((entry) -> covers(entry.command()))
+            .map(Timeline.Entry::value).toList();
+        if (Collections.indexOfSubList(told, due) < 0)
+        {
+            add(Finding.Rule.MISSING_REPORT, name + ": the " + told.size() + " messages do not have the " +
+                due.size() + " changes from event " + fromSeq + " to " + toSeq);
+        }
+        else if (Collections.indexOfSubList(entries.stream().map(Timeline.Entry::value).toList(), told) < 0)
+        {
+            add(Finding.Rule.WRONG_MESSAGE, name + ": the events have no such series as the " + told.size() +
+                " messages from " + told.get(0));
+        }
+    }
+
+    private void judgeLists()
+    {
+        final Set<StreamRecording.ListStatus> told = new HashSet<>();
+        for (final StreamRecording.ListStatus status : stream.lists)
+        {
+            final List<RecordedOrder> orders = ledger.list(status.listId());
+            if (!told.add(status) || orders.isEmpty() || orders.get(0).accountId != stream.accountId ||
+                status.isDone() && !orders.stream().allMatch((order) -> order.facts().isFinal()))
+            {
+                add(Finding.Rule.WRONG_MESSAGE, status.toString());
+            }
+        }
+        for (final RecordedOrder first : ledger.orders(stream.accountId))
+        {
+            if (first.listId == first.orderId)
+            {
+                final RecordedOrder last =
+                    Collections.max(ledger.list(first.listId), Comparator.comparingLong(RecordedOrder::closedSeq));
+                final List<Timeline.Entry<StreamRecording.Report>> reports = last.reports.entries;
+                if (covers(first.reports.entries.get(0).command()) &&
+                    !told.contains(new StreamRecording.ListStatus(first.listId, false)) ||
+                    last.facts().isFinal() && covers(reports.get(reports.size() - 1).command()) &&
+                    !told.contains(new StreamRecording.ListStatus(first.listId, true)))
+                {
+                    add(Finding.Rule.MISSING_REPORT, "listStatus of list " + first.listId);
+                }
+            }
+        }
+    }
+
+    private void add(final Finding.Rule rule, final String evidence)
+    {
+        findings.accept(new Finding(rule, "account " + stream.accountId, List.of(evidence)));
+    }
+}

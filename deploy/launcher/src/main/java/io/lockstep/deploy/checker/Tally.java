@@ -1,0 +1,114 @@
+package io.lockstep.deploy.checker;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Counts what a run did and found. Thread-safe. */
+final class Tally
+{
+    /** What clients do besides sending each request once, and what becomes of their requests. */
+    enum Note
+    {
+        COPIES, RETRIES, SBE_RESENDS, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
+        REJECTS, DUPLICATES, TURNED_AWAY, UNKNOWN_OUTCOMES, STREAM_MESSAGES
+    }
+
+    private record Route(Kind kind, Way way)
+    {
+        @Override
+        public String toString()
+        {
+            return kind + " over " + way;
+        }
+    }
+
+    private final Map<Enum<?>, Long> counts = new HashMap<>();
+    private final Set<Route> succeeded = new HashSet<>();
+
+    synchronized void add(final Enum<?> what, final long count)
+    {
+        counts.merge(what, count, Long::sum);
+    }
+
+    synchronized void add(final Tally other)
+    {
+        other.counts.forEach(this::add);
+    }
+
+    /** Count a request that has left its client. */
+    synchronized void onAnswer(final Request request, final Verdict verdict)
+    {
+        add(request.way(), 1);
+        add(request.kind(), 1);
+        add(Note.REQUESTS_UNDER_BINANCE_RULE, request.hasBinanceRule() ? 1 : 0);
+        add(Note.DUPLICATES, verdict.isDuplicate() ? 1 : 0);
+        switch (verdict.outcome())
+        {
+            case SUCCESS -> succeeded.add(new Route(request.kind(), request.way()));
+            case REJECT -> add(Note.REJECTS, 1);
+            case TURNED_AWAY -> add(Note.TURNED_AWAY, 1);
+            default -> add(Note.UNKNOWN_OUTCOMES, 1);
+        }
+    }
+
+    synchronized long sum(final Enum<?>... keys)
+    {
+        return Arrays.stream(keys).mapToLong((key) -> counts.getOrDefault(key, 0L)).sum();
+    }
+
+    long requests()
+    {
+        return sum(Way.values());
+    }
+
+    /** @return the kinds of requests that have not succeeded over one of their ways. */
+    synchronized List<String> missingRequests()
+    {
+        return Arrays.stream(Kind.values()).flatMap((kind) -> kind.ways().stream().map((way) -> new Route(kind, way)))
+            .filter((route) -> !succeeded.contains(route)).map(Route::toString).toList();
+    }
+
+    /** @return all that a run must have, and this one has not. */
+    List<String> missing()
+    {
+        // Whether a fault meets a request at the right moment is chance.
+        final Set<Note> due = EnumSet.complementOf(EnumSet.of(Note.UNKNOWN_OUTCOMES));
+        return Stream.concat(missingRequests().stream(), Stream.concat(Stream.of(Fault.values()), due.stream())
+            .filter((key) -> 0 == sum(key)).map(Tally::name)).toList();
+    }
+
+    String summary()
+    {
+        final Map<Boolean, Long> findings = Arrays.stream(Finding.Rule.values())
+            .collect(Collectors.partitioningBy(Finding.Rule::isAboutStream, Collectors.summingLong(this::sum)));
+        return "requests " + requests() + ", faults " + sum(Fault.values()) + ", unknown outcomes " +
+            sum(Note.UNKNOWN_OUTCOMES) + ", wrong answers " + findings.get(false) + ", missing reports " +
+            sum(Finding.Rule.MISSING_REPORT, Finding.Rule.NOT_FINAL) + ", wrong reports " +
+            sum(Finding.Rule.QUANTITY_CHANGES, Finding.Rule.WRONG_MESSAGE);
+    }
+
+    List<String> details()
+    {
+        return List.of("ways in: " + list(Way.values()), "requests: " + list(Kind.values()),
+            "clients: " + list(Note.values()), "faults: " + list(Fault.values()),
+            "findings: " + list(Finding.Rule.values()));
+    }
+
+    private String list(final Enum<?>[] keys)
+    {
+        return Arrays.stream(keys).map((key) -> name(key) + " " + sum(key)).collect(Collectors.joining(", "));
+    }
+
+    static String name(final Enum<?> key)
+    {
+        return key.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

@@ -1,0 +1,60 @@
+package io.lockstep.deploy.checker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The successive values of an order or a balance. Clients may see only those with which a command ends. */
+final class Timeline<T>
+{
+    record Entry<T>(Command command, T value)
+    {
+    }
+
+    final List<Entry<T>> entries = new ArrayList<>();
+
+    void add(final Command command, final T value)
+    {
+        entries.add(new Entry<>(command, value));
+    }
+
+    T last()
+    {
+        return entries.get(entries.size() - 1).value();
+    }
+
+    /** @return the index of the value that held after the command; 0 if there was none yet. */
+    int indexAt(final long commandSeq)
+    {
+        int low = 0;
+        int high = entries.size() - 1;
+        while (low < high)
+        {
+            final int middle = (low + high + 1) >>> 1;
+            if (entries.get(middle).command().firstSeq <= commandSeq)
+            {
+                low = middle;
+            }
+            else
+            {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** @return true if a matching value held after that command, or after a later one. */
+    boolean heldSince(final long commandSeq, final Predicate<T> matcher)
+    {
+        for (int i = indexAt(commandSeq); i < entries.size(); i++)
+        {
+            final boolean endsCommand =
+                i + 1 == entries.size() || entries.get(i + 1).command() != entries.get(i).command();
+            if (endsCommand && matcher.test(entries.get(i).value()))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,232 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The client of one account. It has a wrong clock, sends copies and retries of its requests, and records every answer.
+ * Used from one thread.
+ */
+final class Trader
+{
+    /** The gateway accepts a timestamp that is less than a second ahead, or within the receive window. */
+    static final List<Long> CLOCK_ERRORS_MS = List.of(0L, 900L, -20_000L);
+
+    private static final int MAX_TRIES = 4;
+    private static final int LATE_COPIES = 3;
+    private static final long BACK_OFF_MS = 100;
+    private static final long OUTSIDE_WINDOW_MS = 90_000;
+
+    private final long accountId;
+    private final boolean hasBinanceRule;
+    private final Map<Way, Transport> transports;
+    private final History history;
+    private final Random random;
+    private final Deque<Request> toCopyLater = new ArrayDeque<>();
+    private Way preferredWay = Way.HTTP;
+    private long lastTimestampMs;
+    private long lastId;
+
+    Trader(
+        final long accountId, final boolean hasBinanceRule, final Map<Way, Transport> transports,
+        final History history, final Random random)
+    {
+        this.accountId = accountId;
+        this.hasBinanceRule = hasBinanceRule;
+        this.transports = transports;
+        this.history = history;
+        this.random = random;
+    }
+
+    static long clockErrorMs(final long accountId)
+    {
+        return CLOCK_ERRORS_MS.get((int)(accountId % CLOCK_ERRORS_MS.size()));
+    }
+
+    static SelfTradePrevention selfTradePrevention(final long accountId)
+    {
+        return switch ((int)(accountId % 7))
+        {
+            case 0 -> SelfTradePrevention.EXPIRE_TAKER;
+            case 1 -> SelfTradePrevention.EXPIRE_MAKER;
+            default -> SelfTradePrevention.NONE;
+        };
+    }
+
+    long accountId()
+    {
+        return accountId;
+    }
+
+    String newId()
+    {
+        return OrderTerms.ID_PREFIX + ++lastId;
+    }
+
+    String reuse(final String id)
+    {
+        history.tally().add(Tally.Note.REUSED_IDS, 1);
+        return id;
+    }
+
+    /** Use this way in from now on, for the kinds of requests that it offers. */
+    void prefer(final Way way)
+    {
+        preferredWay = way;
+    }
+
+    Way preferredWay()
+    {
+        return preferredWay;
+    }
+
+    Request request(final Kind kind, final Request.Target target, final Action... actions)
+    {
+        final List<Way> ways = kind.ways();
+        final Way way = ways.contains(preferredWay) ? preferredWay : ways.get(random.nextInt(Math.min(2, ways.size())));
+        // Two requests with one timestamp could be the same bytes.
+        lastTimestampMs = Math.max(lastTimestampMs + 1, System.currentTimeMillis() + clockErrorMs(accountId));
+        final boolean isOrder = way.isGateway() && actions[0] instanceof Action.InMarket;
+        return new Request(
+            history.nextRequestId(), way, kind, hasBinanceRule && isOrder, lastTimestampMs, List.of(actions), target);
+    }
+
+    /** Send one copy without waiting. */
+    CompletableFuture<Verdict> send(final Request request)
+    {
+        return send(request, null);
+    }
+
+    private CompletableFuture<Verdict> send(final Request request, final Tally.Note note)
+    {
+        final CompletableFuture<Verdict> answer = new CompletableFuture<>();
+        final long sentNs = System.nanoTime();
+        transports.get(request.way()).send(request, (verdicts, text) ->
+        {
+            final Verdict verdict = verdicts.get(verdicts.size() - 1);
+            if (Verdict.Outcome.NOT_SENT != verdict.outcome())
+            {
+                history.add(new Attempt(request, sentNs, System.nanoTime(), verdicts), text);
+                if (!answer.isDone())
+                {
+                    history.tally().onAnswer(request, verdict);
+                    Optional.ofNullable(note).ifPresent((each) -> history.tally().add(each, 1));
+                }
+            }
+            answer.complete(verdict);
+        });
+        return answer;
+    }
+
+    /** @return null if there is no answer in time. */
+    static Verdict poll(final CompletableFuture<Verdict> answer, final long timeoutMs)
+    {
+        try
+        {
+            return answer.get(timeoutMs, TimeUnit.MILLISECONDS);
+        }
+        catch (final TimeoutException ex)
+        {
+            return null;
+        }
+        catch (final InterruptedException | ExecutionException ex)
+        {
+            throw new CommandFailure("a client was stopped: " + ex, ex);
+        }
+    }
+
+    Verdict await(final CompletableFuture<Verdict> answer)
+    {
+        final Verdict verdict = poll(answer, 2L * Transport.TIMEOUT_MS);
+        if (null == verdict)
+        {
+            throw new CommandFailure("a request of account " + accountId + " is never answered");
+        }
+        if (!verdict.isDecided())
+        {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BACK_OFF_MS));
+        }
+        return verdict;
+    }
+
+    /** Send the same bytes again. Where the client library sets the request time, it is a retry. */
+    CompletableFuture<Verdict> copy(final Request request)
+    {
+        return Way.SBE != request.way() || SbeCommands.canCopy(request.kind()) ?
+            send(request, Tally.Note.COPIES) : retry(request);
+    }
+
+    /** Ask for the same with a new timestamp. */
+    CompletableFuture<Verdict> retry(final Request request)
+    {
+        return send(request(request.kind(), request.target(), request.actions().toArray(Action[]::new)),
+            Tally.Note.RETRIES);
+    }
+
+    /** Send a request as a careless client does: perhaps twice, and again if it is not decided. */
+    Verdict ask(final Request request)
+    {
+        final int dice = request.kind().isRead() ? -1 : random.nextInt(100);
+        final CompletableFuture<Verdict> first = send(request);
+        if (0 <= dice && dice < 6)
+        {
+            await(copy(request));
+        }
+        Verdict verdict = await(first);
+        // A request that did not leave is given up, so that the client turns to a way in that works.
+        for (int i = 1; i < MAX_TRIES && !verdict.isDecided() && Verdict.Outcome.NOT_SENT != verdict.outcome(); i++)
+        {
+            verdict = await(random.nextBoolean() ? copy(request) : retry(request));
+        }
+        if (6 <= dice && dice < 11)
+        {
+            await(copy(request));
+        }
+        else if (11 <= dice && dice < 15)
+        {
+            await(retry(request));
+        }
+        else if (15 <= dice && dice < 20)
+        {
+            toCopyLater.add(request);
+        }
+        return verdict;
+    }
+
+    /** Send a request until it succeeds. Its action must be idempotent. */
+    void insist(final Kind kind, final Action action)
+    {
+        if (!Await.until(Await.PATIENCE_MS, () -> await(send(request(kind, Request.Target.NONE, action))).isSuccess()))
+        {
+            throw new CommandFailure(action + " does not succeed");
+        }
+    }
+
+    /** Send a request from a clock that is too far ahead for both gateway and cluster. */
+    void askOutsideWindow(final Request request)
+    {
+        await(send(new Request(request.id(), request.way(), request.kind(), request.hasBinanceRule(),
+            request.timestampMs() + OUTSIDE_WINDOW_MS, request.actions(), request.target())));
+    }
+
+    /** Send copies of requests that many others have followed. */
+    void sendLateCopies()
+    {
+        while (toCopyLater.size() > LATE_COPIES)
+        {
+            await(copy(toCopyLater.remove()));
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.demo.HttpApi;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.process.Await;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+
+/** One account's connection to the WebSocket API, which carries its requests and its stream. */
+final class WebSocketTransport implements Transport
+{
+    private record Pending(Request request, AnswerHandler handler)
+    {
+    }
+
+    private static final long SUBSCRIPTION_ID = 0;
+
+    private final HttpClient client;
+    private final URI address;
+    private final long accountId;
+    private final HttpApi.Key key;
+    private final History history;
+    private volatile Session session;
+    private long lastId = SUBSCRIPTION_ID;
+
+    WebSocketTransport(
+        final HttpClient client, final int port, final long accountId, final HttpApi.Key key, final History history)
+    {
+        this.client = client;
+        this.address = URI.create("ws://127.0.0.1:" + port + "/ws-api/v3");
+        this.accountId = accountId;
+        this.key = key;
+        this.history = history;
+    }
+
+    /** @return true if there is a connection with a subscription, perhaps a new one. */
+    synchronized boolean connect()
+    {
+        if (null != session && !session.isBroken)
+        {
+            return true;
+        }
+        final Session fresh = new Session();
+        session = fresh;
+        try
+        {
+            fresh.socket = client.newWebSocketBuilder().buildAsync(address, fresh)
+                .get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            fresh.send(SUBSCRIPTION_ID, new GatewayCall(null, null, "userDataStream.subscribe.signature",
+                new TreeMap<>(Map.of("timestamp", System.currentTimeMillis(), "recvWindow", TIMEOUT_MS))));
+            if (fresh.isSubscribed.get(TIMEOUT_MS, TimeUnit.MILLISECONDS))
+            {
+                return true;
+            }
+        }
+        catch (final ExecutionException | TimeoutException ex)
+        {
+            history.write("account " + accountId + " has no connection: " + ex);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        fresh.end();
+        return false;
+    }
+
+    @Override
+    public synchronized void send(final Request request, final AnswerHandler handler)
+    {
+        if (connect())
+        {
+            session.pending.put(++lastId, new Pending(request, handler));
+            session.send(lastId, GatewayCall.of(request));
+        }
+        else
+        {
+            handler.onAnswer(Verdict.onAll(request, Verdict.Outcome.NOT_SENT, "no connection"), "");
+        }
+    }
+
+    /**
+     * Wait until the stream has told the account's last balance update, which is the last message of all, and end it.
+     * A stream that does not tell it has fallen silent, which the judge finds.
+     */
+    void finish(final StreamRecording.BalanceUpdate last)
+    {
+        final Session current = session;
+        Await.until(TIMEOUT_MS, () -> current.isBroken || last.equals(current.lastCompleteUpdate));
+        current.stream.isUnbroken = !current.isBroken;
+        current.end();
+    }
+
+    void cut()
+    {
+        final Session current = session;
+        if (null != current)
+        {
+            current.end();
+        }
+    }
+
+    private final class Session implements WebSocket.Listener
+    {
+        private final StreamRecording stream = new StreamRecording(accountId);
+        private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+        private final CompletableFuture<Boolean> isSubscribed = new CompletableFuture<>();
+        private final StringBuilder message = new StringBuilder();
+        private volatile WebSocket socket;
+        private volatile boolean isBroken;
+        /** The last update that its position has followed. */
+        private volatile StreamRecording.BalanceUpdate lastCompleteUpdate;
+
+        void send(final long id, final GatewayCall call)
+        {
+            call.parameters().put("apiKey", key.name());
+            call.parameters().put("signature", key.sign(call.query(UnaryOperator.identity())));
+            final String text = "{\"id\":" + id + ",\"method\":\"" + call.webSocketMethod() + "\",\"params\":" +
+                GatewayCall.json(call.parameters()) + '}';
+            if (isBroken || socket.sendText(text, true).orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .handle((sent, error) -> null != error).join() || isBroken)
+            {
+                end();
+            }
+        }
+
+        void end()
+        {
+            synchronized (stream)
+            {
+                isBroken = true;
+            }
+            if (null != socket)
+            {
+                socket.abort();
+            }
+            isSubscribed.complete(false);
+            for (final Long id : pending.keySet())
+            {
+                final Pending lost = pending.remove(id);
+                if (null != lost)
+                {
+                    lost.handler().onAnswer(Verdict.onAll(lost.request(), Verdict.Outcome.UNKNOWN, "no answer"), "");
+                }
+            }
+        }
+
+        @Override
+        public CompletionStage<?> onText(final WebSocket webSocket, final CharSequence data, final boolean isLast)
+        {
+            message.append(data);
+            if (isLast)
+            {
+                final String text = message.toString();
+                message.setLength(0);
+                history.guarded(() -> onMessage(text, Json.asObject(Json.parse(text)))).run();
+            }
+            webSocket.request(1);
+            return null;
+        }
+
+        private void onMessage(final String text, final Map<String, Object> json)
+        {
+            if (json.containsKey("event"))
+            {
+                onEvent(text, Json.asObject(json.get("event")));
+                return;
+            }
+            final long id = Json.number(json.get("id"));
+            final long status = Json.number(json.get("status"));
+            final Pending asked = pending.remove(id);
+            if (null != asked)
+            {
+                history.read(asked.request(), text, () -> GatewayAnswers.verdicts(
+                    asked.request(), status, json.getOrDefault("result", json.get("error"))), asked.handler());
+            }
+            else if (SUBSCRIPTION_ID == id)
+            {
+                history.write("account " + accountId + " subscribes: " + text);
+                if (200 == status)
+                {
+                    stream.subscribedNs = System.nanoTime();
+                    history.add(stream);
+                }
+                isSubscribed.complete(200 == status);
+            }
+        }
+
+        private void onEvent(final String text, final Map<String, Object> event)
+        {
+            synchronized (stream)
+            {
+                if (!isBroken)
+                {
+                    history.write("account " + accountId + " reads " + text);
+                    GatewayAnswers.record(event, stream);
+                    if ("outboundAccountPosition".equals(event.get("e")) && !stream.updates.isEmpty())
+                    {
+                        lastCompleteUpdate = stream.updates.get(stream.updates.size() - 1);
+                    }
+                }
+            }
+        }
+
+        @Override
+        public CompletionStage<?> onClose(final WebSocket webSocket, final int code, final String reason)
+        {
+            end();
+            return null;
+        }
+
+        @Override
+        public void onError(final WebSocket webSocket, final Throwable error)
+        {
+            end();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.lockstep.deploy.checker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lockstep.sbe.common.BalanceReason;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.Side;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A history and its events, written step by step. Every step is later than the one before. */
+final class Story
+{
+    static final long ACCOUNT = 7;
+    static final int MARKET = 1;
+
+    final EventLedger ledger = new EventLedger();
+    private final List<Attempt> attempts = new ArrayList<>();
+    private final List<StreamRecording> streams = new ArrayList<>();
+    private long nowNs;
+    private long eventSeq;
+    private long requestId;
+
+    static Action.Place buy(final String id, final long price, final long quantity)
+    {
+        return new Action.Place(ACCOUNT, MARKET, OrderTerms.limit(id, Side.BUY, price, quantity), "");
+    }
+
+    static Action.Money money(final BalanceReason reason, final String id)
+    {
+        return new Action.Money(ACCOUNT, reason, Markets.QUOTE, 100, id, 0);
+    }
+
+    static Verdict success(final boolean isDuplicate, final OrderFacts... orders)
+    {
+        return new Verdict(Verdict.Outcome.SUCCESS, "", isDuplicate, 0 == orders.length ? 0 : orders[0].orderId(), 0, 0,
+            orders.length, List.of(orders), null, List.of());
+    }
+
+    static Verdict paid(final boolean isDuplicate, final String status, final Balance balance)
+    {
+        return new Verdict(
+            Verdict.Outcome.SUCCESS, status, isDuplicate, 0, 0, 0, 0, List.of(), null, List.of(balance));
+    }
+
+    Request request(final Kind kind, final Action... actions)
+    {
+        return request(Way.HTTP, kind, false, 0, actions);
+    }
+
+    Request request(
+        final Way way, final Kind kind, final boolean hasBinanceRule, final long orderId, final Action... actions)
+    {
+        return new Request(
+            ++requestId, way, kind, hasBinanceRule, 0, List.of(actions), new Request.Target(orderId, ""));
+    }
+
+    /** Send a copy of the request, and get an answer. */
+    void answer(final Request request, final Verdict... verdicts)
+    {
+        attempts.add(new Attempt(request, ++nowNs, ++nowNs, List.of(verdicts)));
+    }
+
+    /** Record a command with one event for each step. Its time is its first sequence number. */
+    void command(final Runnable... events)
+    {
+        final long timeMs = eventSeq + 1;
+        for (final Runnable event : events)
+        {
+            ledger.begin(++eventSeq, timeMs);
+            event.run();
+        }
+        ledger.endCommand();
+    }
+
+    Runnable placed(final long orderId, final Action.Place place)
+    {
+        return () -> ledger.onPlaced(new RecordedOrder(orderId, ACCOUNT, MARKET, place.terms()), OrderStatus.NEW, 0);
+    }
+
+    Runnable cancelled(final long orderId, final CloseReason reason)
+    {
+        return () -> ledger.onClosed(orderId, OrderStatus.CANCELED, reason);
+    }
+
+    Runnable moved(final Action.Money money, final long delta, final Balance balance)
+    {
+        return () ->
+        {
+            ledger.onMoney(money, delta);
+            ledger.onBalance(ACCOUNT, balance);
+        };
+    }
+
+    /** @return the order as the events have left it so far. */
+    OrderFacts facts(final long orderId)
+    {
+        return ledger.order(orderId).facts();
+    }
+
+    /** Place an order with a true answer. */
+    Request place(final long orderId, final Action.Place place)
+    {
+        final Request request = request(Kind.LIMIT, place);
+        command(placed(orderId, place));
+        answer(request, success(false, facts(orderId)));
+        return request;
+    }
+
+    StreamRecording subscribe()
+    {
+        final StreamRecording stream = new StreamRecording(ACCOUNT);
+        stream.subscribedNs = ++nowNs;
+        stream.isUnbroken = true;
+        streams.add(stream);
+        return stream;
+    }
+
+    void assertFindings(final Finding.Rule... expected)
+    {
+        final List<Finding> findings = Judge.findings(attempts, streams, ledger);
+        assertEquals(List.of(expected), findings.stream().map(Finding::rule).toList(), findings::toString);
+    }
+}
