@@ -72,6 +72,8 @@ final class CommandWire implements CommandTarget<Integer>
 
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    /** Whether cancels and other changes get a request time, without which they have no identity. */
+    boolean hasChangeTimes;
     int featureLevel = FeatureLevel.LATEST;
     private long correlationId;
     /** From the time of the commands to that of whoever gets them. */
@@ -120,6 +122,11 @@ final class CommandWire implements CommandTarget<Integer>
     private static int code(final boolean isTrue, final boolean isKnown)
     {
         return !isKnown ? UNKNOWN_CODE : (isTrue ? Bool.TRUE : Bool.FALSE).value();
+    }
+
+    private long changeTimeNs()
+    {
+        return hasChangeTimes ? 1 : 0;
     }
 
     @Override
@@ -206,7 +213,8 @@ final class CommandWire implements CommandTarget<Integer>
     public Integer cancelOrder(final OrderReference command)
     {
         new CancelOrderEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId).accountId(command.accountId).orderId(command.orderId).requestTimeNs(0)
+            .correlationId(++correlationId).accountId(command.accountId).orderId(command.orderId)
+            .requestTimeNs(changeTimeNs())
             .instrumentId(command.instrumentId);
         AsciiFields.put(buffer, BODY + CancelOrderEncoder.origClientOrderIdEncodingOffset(), command.clientOrderId);
         return BODY + CancelOrderEncoder.BLOCK_LENGTH;
@@ -292,7 +300,8 @@ final class CommandWire implements CommandTarget<Integer>
     public Integer cancelOrderList(final ListReference command)
     {
         new CancelOrderListEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId).accountId(command.accountId).orderListId(command.listId).requestTimeNs(0)
+            .correlationId(++correlationId).accountId(command.accountId).orderListId(command.listId)
+            .requestTimeNs(changeTimeNs())
             .instrumentId(command.instrumentId);
         AsciiFields.put(buffer, BODY + CancelOrderListEncoder.clientListIdEncodingOffset(), command.clientListId);
         return BODY + CancelOrderListEncoder.BLOCK_LENGTH;
@@ -324,7 +333,7 @@ final class CommandWire implements CommandTarget<Integer>
     {
         new AmendOrderQuantityEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.target.accountId).orderId(command.target.orderId)
-            .quantity(command.quantity).requestTimeNs(0).instrumentId(command.target.instrumentId);
+            .quantity(command.quantity).requestTimeNs(changeTimeNs()).instrumentId(command.target.instrumentId);
         AsciiFields.put(
             buffer, BODY + AmendOrderQuantityEncoder.origClientOrderIdEncodingOffset(), command.target.clientOrderId);
         if (command.newClientOrderId.isEmpty())
@@ -353,7 +362,7 @@ final class CommandWire implements CommandTarget<Integer>
     public Integer massCancel(final MassCancel command)
     {
         new MassCancelEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId).accountId(command.accountId).requestTimeNs(0)
+            .correlationId(++correlationId).accountId(command.accountId).requestTimeNs(changeTimeNs())
             .instrumentId(0 == command.instrumentId ? MassCancelEncoder.instrumentIdNullValue() :
                 command.instrumentId);
         code(MassCancelEncoder.sideEncodingOffset(), command.hasSide ? code(command.side) : NULL_CODE);
@@ -365,7 +374,7 @@ final class CommandWire implements CommandTarget<Integer>
     {
         new CancelAllAfterEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).countdownNs(command.countdownNs)
-            .requestTimeNs(0).instrumentId(0 == command.instrumentId ?
+            .requestTimeNs(changeTimeNs()).instrumentId(0 == command.instrumentId ?
                 CancelAllAfterEncoder.instrumentIdNullValue() : command.instrumentId);
         return BODY + CancelAllAfterEncoder.BLOCK_LENGTH;
     }
@@ -484,7 +493,7 @@ final class CommandWire implements CommandTarget<Integer>
     public Integer completeWithdrawal(final WithdrawalCompletion command)
     {
         new CompleteWithdrawalEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId).accountId(command.accountId).requestTimeNs(0);
+            .correlationId(++correlationId).accountId(command.accountId).requestTimeNs(changeTimeNs());
         code(CompleteWithdrawalEncoder.settleEncodingOffset(), code(command.isSettle, command.isSettleKnown));
         AsciiFields.put(buffer, BODY + CompleteWithdrawalEncoder.transferIdEncodingOffset(), command.transferId);
         return BODY + CompleteWithdrawalEncoder.BLOCK_LENGTH;

@@ -3,12 +3,19 @@ package io.lockstep.service;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.GenesisEncoder;
+import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -67,6 +74,37 @@ class FeatureLevelTest
 
         assertEquals(RejectCode.NONE, send(service.setFeatureLevel(kind.featureLevel)));
         assertNotEquals(RejectCode.UNKNOWN_MESSAGE, sendEmpty(kind));
+    }
+
+    /** A billion coins at 0.0000004 leave enough of 50,000 for more coins than a quantity can express. */
+    @ParameterizedTest
+    @CsvSource({"4, -6046744073709551616", "5, 9223372036800000000"})
+    void shouldSaturateTheOpenQuantityOfAnOrderByQuoteQuantity(final int featureLevel, final long leavesQuantity)
+    {
+        final long coin = 100_000_000;
+        service.send(service.genesisAtFirstLevel());
+        service.send(service.setFeatureLevel(featureLevel));
+        service.send(service.createAsset(1, "BTT"));
+        service.send(service.createAsset(2, "USDT"));
+        final int instrument = service.createInstrument();
+        service.createInstrument.priceScale((short)8).quantityScale((short)8).lotSize(coin).minQuantity(coin)
+            .maxQuantity(1_000_000_000 * coin).maxPrice(50);
+        assertEquals(RejectCode.NONE, send(instrument));
+        service.send(service.createAccount(7));
+        service.send(service.createAccount(8));
+        service.send(service.deposit(7, 1, 1_000_000_000 * coin, "d"));
+        service.send(service.deposit(8, 2, 50_000 * coin, "d"));
+        service.send(service.limit(7, Side.SELL, 40, 1_000_000_000 * coin, "s"));
+        final int order = service.limit(8, Side.BUY, NewOrderEncoder.priceNullValue(), 0, "b");
+        service.newOrder.orderType(OrderType.MARKET).timeInForce(TimeInForce.IOC)
+            .quantity(NewOrderEncoder.quantityNullValue()).quoteQuantity(50_000 * coin);
+        service.send(order);
+
+        final int last = service.channel.frames.size() - 1;
+        assertEquals(leavesQuantity, new TradeDecoder().wrapAndApplyHeader(
+            new UnsafeBuffer(service.channel.event(last - 1)), 0, new MessageHeaderDecoder()).buyerLeavesQuantity());
+        assertEquals(leavesQuantity, new OrderClosedDecoder().wrapAndApplyHeader(
+            new UnsafeBuffer(service.channel.event(last)), 0, new MessageHeaderDecoder()).leavesQuantity());
     }
 
     @Test

@@ -101,7 +101,7 @@ final class CommandText implements CommandTarget<String>
     public String placeOrder(final PlaceOrder command)
     {
         return (command.mayReuseId ? "place again " : "place ") + command.accountId + " " + command.clientOrderId +
-            " " + command.side + " " + order(command);
+            " " + command.side + " " + order(command) + (command.isIdFreedByClose ? " binance" : "");
     }
 
     @Override

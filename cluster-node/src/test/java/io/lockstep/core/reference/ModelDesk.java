@@ -123,7 +123,9 @@ final class ModelDesk
         Refused.when(!replacement.clientOrderId.isValid(), RejectCode.INVALID_REQUEST_ID);
         Refused.when(areEnumsUnknown(replacement), RejectCode.INVALID_ENUM_VALUE);
         final ModelAccount account = catalog.tradingAccount(target.accountId);
-        final ModelOrder known = known(account, replacement, fields);
+        final boolean keepsId =
+            replacement.isIdFreedByClose && isNamed(orders.find(account, replacement.clientOrderId.toString()), target);
+        final ModelOrder known = keepsId ? null : known(account, replacement, fields);
         if (null != known)
         {
             return Answer.duplicate(known);
@@ -146,6 +148,13 @@ final class ModelDesk
         settlement.replace(order, replaced);
         incoming.arrive(order);
         return Answer.done();
+    }
+
+    private static boolean isNamed(final ModelOrder order, final OrderReference name)
+    {
+        return null != order && order.instrument.definition.instrumentId() == name.instrumentId &&
+            (NULL_VALUE == name.orderId ?
+            order.clientOrderId.equals(name.clientOrderId.toString()) : order.orderId == name.orderId);
     }
 
     Answer amend(final AmendOrder command)
@@ -173,7 +182,9 @@ final class ModelDesk
         {
             Refused.when(!command.newClientOrderId.isValid(), RejectCode.INVALID_REQUEST_ID);
             final ModelOrder known = orders.find(order.account, newId);
-            Refused.when(null != known && !isCancelledByOwner(known), RejectCode.DUPLICATE_CLIENT_ORDER_ID);
+            Refused.when(
+                null != known && (command.isIdFreedByClose ? null == known.endStatus : !isCancelledByOwner(known)),
+                RejectCode.DUPLICATE_CLIENT_ORDER_ID);
             Refused.when(lots == order.lots, RejectCode.AMEND_NOT_SMALLER);
             settlement.rename(order, newId);
         }
@@ -299,6 +310,11 @@ final class ModelDesk
     ModelOrder known(final ModelAccount account, final PlaceOrder command, final String fields)
     {
         final ModelOrder known = orders.find(account, command.clientOrderId.toString());
+        if (command.isIdFreedByClose)
+        {
+            Refused.when(null != known && null == known.endStatus, RejectCode.DUPLICATE_CLIENT_ORDER_ID);
+            return null;
+        }
         Refused.when(null != known && !known.command.equals(fields), RejectCode.DUPLICATE_CLIENT_ORDER_ID);
         return known;
     }

@@ -126,7 +126,7 @@ final class ModelOrder
         {
             final long lotCost = atTicks * instrument.quotePerTickLot;
             quoteLeft -= Math.multiplyExact(fillLots, lotCost);
-            leaves = quoteLeft / lotCost;
+            leaves = Math.min(quoteLeft / lotCost, Long.MAX_VALUE / instrument.definition.lotSize());
             isSpent = 0 == leaves;
         }
         else

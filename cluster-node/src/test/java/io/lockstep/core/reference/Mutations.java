@@ -41,6 +41,7 @@ final class Mutations
         copy.requestTimeNs = order.requestTimeNs;
         copy.clientOrderId.set(order.clientOrderId);
         copy.mayReuseId = order.mayReuseId;
+        copy.isIdFreedByClose = order.isIdFreedByClose;
         return copy;
     }
 

@@ -31,6 +31,10 @@ public final class OracleRun
     {
         final Differential differential = new Differential(coverage, auditEvery, WHOLE_EVERY);
         final Workload workload = new Workload(seed, differential.reference());
+        if (0 == seed % 3)
+        {
+            workload.useBinanceIds();
+        }
         try
         {
             for (final Command command : WorkloadSetUp.commands(WorkloadIds.of(seed)))

@@ -19,6 +19,7 @@ import io.lockstep.core.types.TimeInForce;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
@@ -47,6 +48,7 @@ final class Workload
     private final List<Command> recent = new ArrayList<>();
     private long timestampNs = WorkloadSetUp.START_NS;
     private long sequence;
+    private boolean hasBinanceIds;
 
     Workload(final long seed, final ReferenceExchange exchange)
     {
@@ -66,12 +68,46 @@ final class Workload
     {
         passTime();
         final Command command = script.isEmpty() ? choose() : script.poll().get();
+        if (hasBinanceIds)
+        {
+            chooseIdRule(command.content());
+        }
         recent.add(command);
         if (recent.size() > REMEMBERED)
         {
             recent.remove(0);
         }
         return command;
+    }
+
+    /** From now on accounts with odd ids follow Binance's rule for client order ids. */
+    void useBinanceIds()
+    {
+        hasBinanceIds = true;
+    }
+
+    private static void chooseIdRule(final Object content)
+    {
+        if (content instanceof PlaceOrder order)
+        {
+            order.isIdFreedByClose = 1 == order.accountId % 2;
+        }
+        else if (content instanceof ReplaceOrder replace)
+        {
+            chooseIdRule(replace.replacement);
+        }
+        else if (content instanceof PlaceTrailingStop stop)
+        {
+            chooseIdRule(stop.order);
+        }
+        else if (content instanceof PlaceOrderList list)
+        {
+            Arrays.stream(list.orders).forEach(Workload::chooseIdRule);
+        }
+        else if (content instanceof AmendOrder amend)
+        {
+            amend.isIdFreedByClose = 1 == amend.target.accountId % 2;
+        }
     }
 
     /** Now and then the leader's clock steps back, or hours pass. */

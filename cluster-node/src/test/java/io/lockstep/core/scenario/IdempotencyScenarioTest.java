@@ -34,6 +34,29 @@ class IdempotencyScenarioTest
     }
 
     @Test
+    void shouldFreeTheIdOfAClosedOrderUnderBinancesRule()
+    {
+        Scenario.simple().run(FUNDS).run("""
+            place 7 x BUY LIMIT 10@5 binance
+            => ACCEPTED #1 hold 50 of 2 (99950/50 v2)
+            place 7 x BUY LIMIT 10@5 binance
+            => REJECTED DUPLICATE_CLIENT_ORDER_ID
+            place 8 x SELL LIMIT 4@5 binance
+            => ACCEPTED #2 hold 4 of 1 (99996/4 v2)
+            => TRADE 1 #1 buys 4@5 of #2 fees 0,0 refund 0 leaves 6,0 buyer (99950/30 v3)(4/0 v1) seller (99996/0 v3)(20/0 v1) revenue (-)(-)
+            place 8 x SELL LIMIT 4@6 binance
+            => ACCEPTED #3 hold 4 of 1 (99992/4 v4)
+            query 8 x
+            => STATUS #3 NEW cum 0 for 0
+            replace 8 x x LIMIT 3@7 binance
+            => REPLACED #3 by #4 3@7 hold 3 of 1 (99993/3 v5)
+            # Under the released rule the same command is a repeat.
+            replace 8 x x LIMIT 3@7
+            => DUPLICATE #4 NEW cum 0 for 0
+            """);
+    }
+
+    @Test
     void shouldAnswerARepeatedCancelWithHowTheOrderEnded()
     {
         Scenario.simple().run(FUNDS).run("""

@@ -292,6 +292,18 @@ public final class Scenario
         StateAudit.check(machine);
     }
 
+    /** A command that ends in {@code binance} follows Binance's rule for client order ids. */
+    private String[] takeIdRule(final String[] words)
+    {
+        final boolean isBinance = "binance".equals(words[words.length - 1]);
+        place.isIdFreedByClose = isBinance;
+        replace.replacement.isIdFreedByClose = isBinance;
+        amend.isIdFreedByClose = isBinance;
+        placeTrailingStop.order.isIdFreedByClose = isBinance;
+        Arrays.stream(placeList.orders).forEach((order) -> order.isIdFreedByClose = isBinance);
+        return isBinance ? Arrays.copyOf(words, words.length - 1) : words;
+    }
+
     /** Any command may end in {@code age SECONDS} or {@code age NANOSECONDSns}: how old its request time is. */
     private String[] takeAge(final String[] words)
     {
@@ -314,7 +326,7 @@ public final class Scenario
 
     private CommandOutcome dispatch(final String[] allWords, final List<String> lines)
     {
-        final String[] words = takeAge(allWords);
+        final String[] words = takeAge(takeIdRule(allWords));
         switch (words[0])
         {
             case "deposit":

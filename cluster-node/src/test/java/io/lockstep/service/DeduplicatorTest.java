@@ -1,0 +1,451 @@
+package io.lockstep.service;
+
+import io.lockstep.core.reference.Command;
+import io.lockstep.core.reference.OracleRun;
+import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
+import io.lockstep.sbe.client.CancelOrderEncoder;
+import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
+import io.lockstep.sbe.client.DepositEncoder;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.RejectRequestEncoder;
+import io.lockstep.sbe.client.WithdrawEncoder;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A copy of a command gets the first copy's verdict, whatever has changed since, and has no effect. */
+class DeduplicatorTest
+{
+    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int CAPACITY = 16;
+    private static final long BUYER = 1002;
+    private static final long SELLER = 1001;
+    private static final long PRICE = 5_000_000;
+
+    private ServiceFixture service = new ServiceFixture(new Verdicts(CAPACITY)).startEmpty().setUp();
+    private long correlationId = 100;
+
+    @Test
+    void shouldNeverPayARejectedWithdrawal()
+    {
+        final byte[] withdrawal = withdraw("w");
+        assertEquals("INSUFFICIENT_BALANCE", send(withdrawal));
+        deposit();
+
+        assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(withdrawal));
+        assertEquals(0, result().available(), "the balance that was too low");
+        service.tick(TimeUnit.DAYS.toNanos(6));
+        assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(withCorrelationId(withdrawal, 7)));
+        service.tick(TimeUnit.DAYS.toNanos(2));
+        assertEquals("STALE_REQUEST", send(withdrawal));
+        assertEquals("NONE", send(withdraw("w")), "a new request with the same id");
+    }
+
+    @Test
+    void shouldJudgeEveryCopyAnewBelowItsFeatureLevel()
+    {
+        service = new ServiceFixture().startEmpty();
+        service.send(service.genesisAtFirstLevel());
+        service.send(service.setFeatureLevel(Verdicts.FEATURE_LEVEL - 1));
+        service.send(service.createAsset(1, "BTC"));
+        service.send(service.createAccount(BUYER));
+        final byte[] withdrawal = withdraw("w");
+        assertEquals("INSUFFICIENT_BALANCE", send(withdrawal));
+        deposit();
+
+        assertEquals("NONE", send(withdrawal), "released logs replay so");
+    }
+
+    @Test
+    void shouldNeverPlaceARejectedOrder()
+    {
+        setStatus(InstrumentStatus.HALT);
+        final byte[] order = sell("x");
+        assertEquals("INSTRUMENT_NOT_TRADING", send(order));
+        setStatus(InstrumentStatus.TRADING);
+
+        assertEquals("copy INSTRUMENT_NOT_TRADING duplicate", sendCopy(order));
+        assertEquals("x", result().requestId());
+        service.tick(Verdicts.RETENTION_NS + 1);
+        assertEquals("STALE_REQUEST", send(order));
+        assertEquals("NEW #1", send(sell("x")), "a new request with the same id");
+    }
+
+    @Test
+    void shouldNeverApplyARejectThatWasEvicted()
+    {
+        setStatus(InstrumentStatus.HALT);
+        final byte[] order = sell("x");
+        final byte[] withdrawal = withdraw("w");
+        send(order);
+        send(withdrawal);
+        for (int i = 0; i < CAPACITY; i++)
+        {
+            send(bytes(service.limit(BUYER, Side.BUY, PRICE, 1, "flood-" + i)));
+            send(withdraw("flood-" + i));
+        }
+        setStatus(InstrumentStatus.TRADING);
+        deposit();
+        restart();
+
+        assertEquals("STALE_REQUEST", send(order));
+        assertEquals("STALE_REQUEST", send(withdrawal));
+        assertEquals("NONE", send(withdraw("w")));
+        assertEquals("NEW #1", send(sell("x")));
+    }
+
+    @Test
+    void shouldNotRejectTheCopyOfAnAppliedChange()
+    {
+        send(sell("x"));
+        final byte[] toFifty = amend("x", 50);
+        assertEquals("NEW #1", send(toFifty));
+        send(amend("x", 30));
+        assertEquals("copy NEW #1 duplicate", sendCopy(toFifty));
+
+        service.send(service.limit(BUYER, Side.BUY, PRICE, 30, "b"));
+        assertEquals("copy FILLED #1 duplicate", sendCopy(toFifty));
+    }
+
+    @Test
+    void shouldNotCancelALaterOrderByACopy()
+    {
+        final byte[] early = cancel("x");
+        assertEquals("UNKNOWN_ORDER", send(early));
+        send(sell("x"));
+        assertEquals("copy UNKNOWN_ORDER duplicate", sendCopy(early));
+        final byte[] all = bytes(service.massCancel(SELLER));
+        send(all);
+        send(sell("y"));
+
+        assertEquals("copy NONE duplicate", sendCopy(all));
+        assertEquals(1, result().affectedOrders());
+        assertEquals(1, service.core.openOrderCount());
+    }
+
+    @Test
+    void shouldKnowACopyOfAnAdministratorsCommandBySession()
+    {
+        final ConnectedSession first = service.trader("a", "ADMIN", "");
+        final ConnectedSession second = service.trader("a", "ADMIN", "");
+        final byte[] halt = bytes(service.setStatus(InstrumentStatus.HALT));
+        final byte[] resume = bytes(service.setStatus(InstrumentStatus.TRADING));
+        assertEquals("NONE", send(first, halt));
+        assertEquals("NONE", send(second, resume));
+
+        assertEquals("copy NONE duplicate", send(first, halt));
+        assertEquals("NONE", send(second, halt), "another session");
+        assertEquals("NONE", send(second, resume), "the session has used the correlation id for another command");
+    }
+
+    @Test
+    void shouldKnowACopyByItsKeyWhateverItsFields()
+    {
+        assertEquals("NEW #1", send(keyed(1, sell("x"))));
+        final long eventSeq = service.events.eventSeq();
+        final long timeNs = service.core.nowNs();
+        send(cancel("x"));
+        restart();
+
+        assertEquals("copy CANCELED #1 duplicate", sendCopy(keyed(1, sell("made-up"))));
+        final CopyReportDecoder copy =
+            new CopyReportDecoder().wrapAndApplyHeader(service.egress.replies.get(0), 0, new MessageHeaderDecoder());
+        assertEquals(eventSeq, copy.firstEventSeq());
+        assertEquals(timeNs, copy.firstClusterTimeNs());
+        assertEquals("NEW #2", send(keyed(2, sell("made-up"))));
+    }
+
+    @Test
+    void shouldNotJudgeARequestWhoseVerdictMayHaveBeenEvicted()
+    {
+        final byte[] first = keyed(1, sell("x"));
+        send(first);
+        for (int i = 0; i < CAPACITY; i++)
+        {
+            send(keyed(10 + i, cancel("x")));
+        }
+
+        assertEquals("STALE_REQUEST", sendCopy(first));
+        assertEquals(IdempotentCommandEncoder.TEMPLATE_ID, result().refTemplateId());
+        assertEquals("NEW #2", send(keyed(2, sell("y"))));
+    }
+
+    @Test
+    void shouldKeepRequestsWhileTradersFlood()
+    {
+        send(keyed(1, sell("x")));
+        for (int i = 0; i < 2 * CAPACITY; i++)
+        {
+            send(sell("flood-" + i));
+        }
+
+        assertEquals("copy NEW #1 duplicate", sendCopy(keyed(1, sell("x"))));
+    }
+
+    @Test
+    void shouldRecordTheGatewaysRejectUnlessTheRequestHasAVerdict()
+    {
+        send(sell("x"));
+        assertEquals("UNKNOWN_ORDER", sendCopy(reject(1)));
+        assertEquals("copy UNKNOWN_ORDER duplicate", sendCopy(keyed(1, cancel("x"))));
+
+        assertEquals("CANCELED #1", send(keyed(2, cancel("x"))));
+        assertEquals("copy NONE duplicate", sendCopy(reject(2)));
+    }
+
+    @Test
+    void shouldTakeNoKeyFromATrader()
+    {
+        final ConnectedSession trader = service.trader("t", "" + SELLER);
+
+        assertEquals("UNAUTHORISED", send(trader, keyed(1, sell("x"))));
+        assertEquals("UNAUTHORISED", send(trader, reject(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAnswerARepeatedHoldWithThePresentState(final boolean isSettled)
+    {
+        final AccountMessages messages = new AccountMessages(service);
+        final byte[] hold = bytes(messages.holdWithdrawal(SELLER, 1, 10, "h"));
+        send(keyed(1, hold));
+        assertEquals(OrderStatus.NEW, result().orderStatus());
+        assertEquals(10, result().held());
+        service.send(messages.completeWithdrawal(SELLER, isSettled ? Bool.TRUE : Bool.FALSE, "h"));
+
+        for (final byte[] repeat : List.of(hold, keyed(1, hold), keyed(2, hold)))
+        {
+            assertTrue(sendCopy(repeat).endsWith("NONE duplicate"));
+            assertEquals(isSettled ? OrderStatus.FILLED : OrderStatus.CANCELED, result().orderStatus());
+            assertEquals(0, result().held());
+        }
+    }
+
+    /** Every kind of command, with copies of recent ones in between. The copies must leave no trace. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void shouldGiveEveryCopyTheFirstCodeAndNoEffect(final long seed)
+    {
+        service = new ServiceFixture().startEmpty();
+        final Random random = new Random(seed);
+        final CommandWire wire = new CommandWire();
+        wire.hasChangeTimes = true;
+        final List<Sent> recent = new ArrayList<>();
+        int rejectedCopies = 0;
+        for (final Command command : OracleRun.commands(seed, 4_000))
+        {
+            final byte[] message = new byte[command.sendTo(wire)];
+            wire.buffer.getBytes(0, message);
+            final byte[] sent = 0 == message.length || service.core.featureLevel() < Verdicts.FEATURE_LEVEL ||
+                random.nextBoolean() ? message : keyed(++correlationId, message);
+            final RejectCode code = apply(sent, command.timestampNs());
+            recent.removeIf((old) -> old.timeNs < service.core.nowNs() - Verdicts.RETENTION_NS || recent.size() > 300);
+            // The workload has copies of its own, whose verdicts may be about to expire.
+            if (hasIdentity(message) && RejectCode.NOT_INITIALISED != code &&
+                CopyReportDecoder.TEMPLATE_ID != templateId(service.egress.replies.get(0)))
+            {
+                recent.add(new Sent(sent, code, service.core.nowNs(), command));
+            }
+            if (!recent.isEmpty())
+            {
+                final Sent first = recent.get(random.nextInt(recent.size()));
+                final long eventSeq = service.events.eventSeq();
+                assertEquals(first.code, apply(first.message, command.timestampNs()), "seed " + seed + ": " + first);
+                assertEquals(eventSeq, service.events.eventSeq(), "seed " + seed + ": " + first);
+                rejectedCopies += RejectCode.NONE == first.code ? 0 : 1;
+            }
+        }
+        assertTrue(rejectedCopies > 500, "copies of rejected commands: " + rejectedCopies);
+    }
+
+    private record Sent(byte[] message, RejectCode code, long timeNs, Command command)
+    {
+    }
+
+    /** Queries have none, nor has a command without a request time. */
+    private static boolean hasIdentity(final byte[] message)
+    {
+        if (0 == message.length)
+        {
+            return false;
+        }
+        final UnsafeBuffer buffer = new UnsafeBuffer(message);
+        final CommandIdentity identity =
+            CommandIdentity.of(CommandKind.of(new MessageHeaderDecoder().wrap(buffer, 0).templateId()));
+        return CommandIdentity.Scope.ADMINISTRATION == identity.scope() ||
+            (CommandIdentity.Scope.NONE != identity.scope() &&
+            buffer.getLong(HEADER + identity.requestTimeOffset()) > 0);
+    }
+
+    private RejectCode apply(final byte[] message, final long timeNs)
+    {
+        service.egress.forget();
+        service.logPosition += 64;
+        if (0 == message.length)
+        {
+            service.ingress.onTimer(service.logPosition, timeNs);
+            return RejectCode.NONE;
+        }
+        service.ingress.onMessage(
+            service.session, service.logPosition, timeNs, new UnsafeBuffer(message), 0, message.length);
+        return CommandResultDecoder.TEMPLATE_ID == templateId(last()) ? result().code() : RejectCode.NONE;
+    }
+
+    private void restart()
+    {
+        final ServiceFixture next = new ServiceFixture(new Verdicts(CAPACITY));
+        final List<UnsafeBuffer> records = new ArrayList<>();
+        new SnapshotTaker((length, claim) ->
+        {
+            final UnsafeBuffer frame = new UnsafeBuffer(new byte[32 + length]);
+            claim.wrap(frame, 0, frame.capacity());
+            records.add(new UnsafeBuffer(frame, 32, length));
+        }).take(service.core, service.events, service.verdicts);
+        final SnapshotLoader loader = new SnapshotLoader(next.core, next.events, next.verdicts);
+        records.forEach((record) -> loader.onFragment(record, 0, record.capacity(), null));
+        next.logPosition = service.logPosition;
+        service = next.start(RecordedTail.emptyAt(service.events.eventPosition()));
+    }
+
+    private String sendCopy(final byte[] message)
+    {
+        final long eventSeq = service.events.eventSeq();
+        final String answer = send(message);
+        assertEquals(eventSeq, service.events.eventSeq(), "events of a copy");
+        return answer;
+    }
+
+    private String send(final byte[] message)
+    {
+        return send(service.session, message);
+    }
+
+    /** The answer in a few words. */
+    private String send(final ConnectedSession session, final byte[] message)
+    {
+        service.buffer.putBytes(0, message);
+        service.send(session, message.length);
+        final String copy = CopyReportDecoder.TEMPLATE_ID == templateId(service.egress.replies.get(0)) ? "copy " : "";
+        if (CommandResultDecoder.TEMPLATE_ID == templateId(last()))
+        {
+            return copy + result().code() + (Bool.TRUE == result().duplicate() ? " duplicate" : "");
+        }
+        final ExecutionReportDecoder report =
+            new ExecutionReportDecoder().wrapAndApplyHeader(last(), 0, new MessageHeaderDecoder());
+        return copy + report.orderStatus() + " #" + report.orderId() +
+            (Bool.TRUE == report.duplicate() ? " duplicate" : "");
+    }
+
+    private static int templateId(final DirectBuffer reply)
+    {
+        return new MessageHeaderDecoder().wrap(reply, 0).templateId();
+    }
+
+    private DirectBuffer last()
+    {
+        return service.egress.replies.get(service.egress.replies.size() - 1);
+    }
+
+    private CommandResultDecoder result()
+    {
+        return new CommandResultDecoder().wrapAndApplyHeader(last(), 0, new MessageHeaderDecoder());
+    }
+
+    private byte[] bytes(final int length)
+    {
+        final byte[] message = new byte[length];
+        service.buffer.getBytes(0, message);
+        return message;
+    }
+
+    private static byte[] withCorrelationId(final byte[] message, final long id)
+    {
+        final byte[] copy = message.clone();
+        new UnsafeBuffer(copy).putLong(HEADER, id);
+        return copy;
+    }
+
+    private long nowNs()
+    {
+        return service.core.nowNs() + 1;
+    }
+
+    private void setStatus(final InstrumentStatus status)
+    {
+        assertEquals("NONE", send(withCorrelationId(bytes(service.setStatus(status)), ++correlationId)));
+    }
+
+    private byte[] sell(final String id)
+    {
+        final int length = service.limit(SELLER, Side.SELL, PRICE, 100, id);
+        service.newOrder.requestTimeNs(nowNs());
+        return bytes(length);
+    }
+
+    private void deposit()
+    {
+        new DepositEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
+            .accountId(BUYER).amount(100).requestTimeNs(nowNs()).assetId(1).transferId("in");
+        assertEquals("NONE", send(bytes(HEADER + DepositEncoder.BLOCK_LENGTH)));
+    }
+
+    private byte[] withdraw(final String id)
+    {
+        new WithdrawEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
+            .accountId(BUYER).amount(100).requestTimeNs(nowNs()).assetId(1).transferId(id);
+        return bytes(HEADER + WithdrawEncoder.BLOCK_LENGTH);
+    }
+
+    private byte[] cancel(final String id)
+    {
+        new CancelOrderEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
+            .accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue()).requestTimeNs(nowNs()).instrumentId(1)
+            .origClientOrderId(id);
+        return bytes(HEADER + CancelOrderEncoder.BLOCK_LENGTH);
+    }
+
+    private byte[] amend(final String id, final long quantity)
+    {
+        new AmendOrderQuantityEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++correlationId).accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue())
+            .quantity(quantity).requestTimeNs(nowNs()).instrumentId(1).origClientOrderId(id);
+        return bytes(HEADER + AmendOrderQuantityEncoder.BLOCK_LENGTH);
+    }
+
+    private byte[] reject(final long key)
+    {
+        new RejectRequestEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
+            .keyHigh(key).keyLow(-key).requestTimeNs(nowNs()).code(RejectCode.UNKNOWN_ORDER);
+        return bytes(HEADER + RejectRequestEncoder.BLOCK_LENGTH);
+    }
+
+    private byte[] keyed(final long key, final byte[] command)
+    {
+        final int length = HEADER + IdempotentCommandEncoder.BLOCK_LENGTH;
+        new IdempotentCommandEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++correlationId).keyHigh(key).keyLow(-key).requestTimeNs(nowNs())
+            .clientOrderIdReuse(ClientOrderIdReuse.AS_COMMAND);
+        service.buffer.putBytes(length, command);
+        return bytes(length + command.length);
+    }
+}
