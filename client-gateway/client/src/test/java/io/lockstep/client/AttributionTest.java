@@ -1,8 +1,11 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.client.AttributedCommandDecoder;
+import io.lockstep.sbe.client.IdempotentCommandDecoder;
+import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -15,6 +18,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Who asked for a command goes before it, to an exchange that can record it. */
 class AttributionTest
@@ -93,6 +97,48 @@ class AttributionTest
         client.poll();
         assertEquals(List.of("result " + correlationId + " NONE"), listener.lines);
         assertEquals(0, client.inFlight());
+    }
+
+    @Test
+    void shouldTakeOffOneEnvelopeAfterTheOtherForAnOlderExchange()
+    {
+        final RequestKey key = new RequestKey(1, 2, 3, ClientOrderIdReuse.AS_COMMAND);
+        final long correlationId =
+            client.idempotent(key, (keyed) -> keyed.attributed("alice", null, AttributionTest::setFees));
+        final byte[] whole = transport.sent.get(0);
+        assertEquals(2, new IdempotentCommandDecoder().wrapAndApplyHeader(new UnsafeBuffer(whole), 0, header).keyLow());
+
+        for (final int templateId : List.of(IdempotentCommandDecoder.TEMPLATE_ID, AttributedCommandDecoder.TEMPLATE_ID))
+        {
+            transport.deliver(Answers.refusal(correlationId, templateId, RejectCode.UNKNOWN_MESSAGE));
+            client.poll();
+        }
+
+        assertArrayEquals(Arrays.copyOfRange(whole, RequestKeyEncoder.LENGTH, whole.length), transport.sent.get(1));
+        assertArrayEquals(
+            Arrays.copyOfRange(whole, RequestKeyEncoder.LENGTH + Attribution.LENGTH, whole.length),
+            transport.sent.get(2));
+        assertEquals(List.of(), listener.lines);
+    }
+
+    @Test
+    void shouldReportAnEvictedVerdictAsUnknown()
+    {
+        final long correlationId =
+            client.idempotent(new RequestKey(1, 2, 3, ClientOrderIdReuse.AS_COMMAND), AttributionTest::setFees);
+        transport.deliver(
+            Answers.refusal(correlationId, IdempotentCommandDecoder.TEMPLATE_ID, RejectCode.STALE_REQUEST));
+        client.poll();
+
+        assertEquals(1, listener.lines.size());
+        assertTrue(listener.lines.get(0).startsWith("unknown " + correlationId), listener.lines.get(0));
+    }
+
+    @Test
+    void shouldHaveRoomForTheLongestCommandInBothEnvelopes()
+    {
+        assertTrue(PendingCommands.SLOT_LENGTH >= RequestKeyEncoder.LENGTH + Attribution.LENGTH +
+            MessageHeaderDecoder.ENCODED_LENGTH + NewLinkedOrdersDecoder.BLOCK_LENGTH);
     }
 
     @Test
