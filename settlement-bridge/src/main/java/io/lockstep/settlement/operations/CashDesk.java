@@ -124,7 +124,9 @@ final class CashDesk implements ExchangeListener, AutoCloseable
     private long send(final PendingOperation pending)
     {
         final BalanceOperation it = pending.operation;
-        return it.hasTimestamp() ? move(client, it) : client.idempotent(keyOf(it), (commands) -> move(commands, it));
+        // The client replaces a time of 0 with its own clock, which differs for each copy.
+        return it.hasTimestamp() && ExchangeCommands.NOW != it.requestTimeNs() ? move(client, it) :
+            client.idempotent(keyOf(it), (commands) -> move(commands, it));
     }
 
     private static long move(final ExchangeCommands commands, final BalanceOperation it)

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -185,6 +187,28 @@ class BalanceOperationsTest
     {
         return field(answers.get(place), "code") + " " + answers.get(place).replaceAll(
             ".*\"message\":\"(.*?)\",\"code\".*", "$1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"50 | $0", "51 | ''", "52 | ,\"timestamp\":0"})
+    void shouldGiveARepeatedRecordItsFirstAnswer(final long userId, final String timestamp) throws Exception
+    {
+        exchange.createAccount(userId);
+        final String withdrawal =
+            operation("TransferOut", "w", userId, 1, 50).replaceFirst(",\"timestamp\":[0-9]+", timestamp);
+        final String first = send(0, withdrawal);
+        send(0, operation("TransferIn", "d", userId, 1, 100));
+        final long laterMs = System.currentTimeMillis() + 1_000;
+        final String copy = send(new ProducerRecord<>(TOPIC, 0, laterMs, null, withdrawal));
+        final String anew = send(0, operation("TransferOut", "w", userId, 1, 50)
+            .replaceFirst("\"timestamp\":[0-9]+", "\"timestamp\":" + laterMs));
+        awaitAnswers(4);
+
+        assertEquals("INSUFFICIENT_BALANCE amount: must be at most what the user has free, 0, not 50", message(first));
+        assertEquals(message(first), message(copy));
+        assertEquals("true", field(answers.get(copy), "duplicate"));
+        assertEquals("NONE ok", message(anew));
+        assertEquals("50", field(answers.get(anew), "avail_raw"));
     }
 
     @Test
