@@ -5,6 +5,7 @@ import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.ReplaceRequest;
 import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.model.CancelCollector;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -112,10 +113,10 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * Whether the answer waits until the read model shows what the command did, because the next request is parsed with
-     * it.
+     * Whether the answer waits until the read model shows what the command did, because the answer or the next request
+     * needs it.
      *
-     * @return true for reference data, fees and accounts.
+     * @return true for reference data, fees, accounts and mass cancels.
      */
     default boolean awaitsModel()
     {
@@ -329,9 +330,22 @@ public sealed interface ClusterCommand
      *
      * @param accountId    whose orders.
      * @param instrumentId where.
+     * @param collector    gets the orders; it is complete with the outcome, unless the read model has stalled.
      */
-    record MassCancel(long accountId, int instrumentId) implements ClusterCommand
+    record MassCancel(long accountId, int instrumentId, CancelCollector collector) implements ClusterCommand
     {
+        /** With a collector of its own. */
+        public MassCancel(final long accountId, final int instrumentId)
+        {
+            this(accountId, instrumentId, new CancelCollector());
+        }
+
+        @Override
+        public boolean awaitsModel()
+        {
+            return true;
+        }
+
         @Override
         public Request request()
         {

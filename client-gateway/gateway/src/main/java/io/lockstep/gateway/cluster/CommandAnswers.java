@@ -38,6 +38,8 @@ final class CommandAnswers implements ExchangeListener
     private final ReadModel model;
     private final BiConsumer<PendingRequest, Outcome> finisher;
     private long probeCorrelationId = NO_PROBE;
+    private long progressEventSeq;
+    private long progressNs;
     private boolean isProbeDue = true;
     private volatile long seenEventSeq;
     private volatile boolean isProbed;
@@ -45,7 +47,14 @@ final class CommandAnswers implements ExchangeListener
     CommandAnswers(final ReadModel model, final BiConsumer<PendingRequest, Outcome> finisher)
     {
         this.model = model;
-        this.finisher = finisher;
+        this.finisher = (request, outcome) ->
+        {
+            if (request.command instanceof ClusterCommand.MassCancel cancel)
+            {
+                model.detach(cancel.accountId(), cancel.collector());
+            }
+            finisher.accept(request, outcome);
+        };
     }
 
     /** A command was sent. */
@@ -53,6 +62,10 @@ final class CommandAnswers implements ExchangeListener
     {
         request.seenEventSeq = Math.max(seenEventSeq, model.eventSeq());
         pending.put(correlationId, request);
+        if (request.command instanceof ClusterCommand.MassCancel cancel)
+        {
+            model.attach(cancel.accountId(), cancel.collector());
+        }
     }
 
     /** Ask how far the cluster is, when there is a reason to. */
@@ -88,12 +101,20 @@ final class CommandAnswers implements ExchangeListener
     /** Finish what waited for the model, now that it is at an event. */
     int finishWaiting(final long modelEventSeq, final long nowNs, final long readTimeoutNs)
     {
+        if (waitingForModel.isEmpty() || model.eventSeq() != progressEventSeq)
+        {
+            progressEventSeq = model.eventSeq();
+            progressNs = nowNs;
+        }
         int finished = 0;
         while (!waitingForModel.isEmpty())
         {
             final PendingRequest request = waitingForModel.peekFirst();
             // The command is applied whether or not the model shows it in time, so that is what is answered.
-            if (request.outcome.eventSeq() > modelEventSeq && nowNs - request.submittedNs < readTimeoutNs)
+            // A long mass cancel takes the model longer than the timeout, so it waits while the model advances.
+            final long sinceNs =
+                request.command instanceof ClusterCommand.MassCancel ? progressNs : request.submittedNs;
+            if (request.outcome.eventSeq() > modelEventSeq && nowNs - sinceNs < readTimeoutNs)
             {
                 break;
             }

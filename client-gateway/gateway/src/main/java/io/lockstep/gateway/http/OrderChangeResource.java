@@ -13,8 +13,8 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.model.CancelCollector;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.OrderLists;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
@@ -24,11 +24,13 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.TimeInForce;
 
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /** Orders in the dialect: cancel and replace in one, shrink in place, cancel all. */
@@ -37,6 +39,8 @@ final class OrderChangeResource extends Resource
     /** Whatever depends on a cancelled order is cancelled with it. */
     private static final Set<CloseReason> MASS_CANCELLED =
         EnumSet.of(CloseReason.MASS_CANCEL, CloseReason.ORDER_LIST);
+    /** The number of cancelled orders, which may be more than the answer lists. */
+    private static final String CANCELLED_ORDERS = "X-Cancelled-Orders";
     private static final long MAX_COUNTDOWN_MS = TimeUnit.DAYS.toMillis(1);
     private static final int EVERYWHERE = 0;
     private static final int BAD_REQUEST = 400;
@@ -335,33 +339,58 @@ final class OrderChangeResource extends Resource
     {
         final Instrument instrument = mandatoryInstrument(call);
         call.params().requireAllRead();
-        submitThen(
-            call, new MassCancel(call.accountId(), instrument.instrumentId()), RejectTable.Request.CANCEL,
-            (outcome) -> readThenOr(
-                call,
-                (model) ->
-                {
-                    // The orders' ends are the last events of the command.
-                    final List<OrderState> cancelled = accountOf(model, call).closedOrders(
-                        MASS_CANCELLED, outcome.eventSeq() - outcome.affectedOrders() + 1,
-                        outcome.eventSeq());
-                    if (cancelled.size() != outcome.affectedOrders())
-                    {
-                        throw ApiErrors.outcomeUnknown();
-                    }
-                    call.reply(cancelled(call, cancelled, model.orderLists(), outcome, instrument));
-                },
-                () ->
+        final MassCancel command = new MassCancel(call.accountId(), instrument.instrumentId());
+        submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
+        {
+            final CancelCollector collector = command.collector();
+            final List<OrderState> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
+            if (orders.size() != outcome.affectedOrders() && !collector.isFull())
+            {
+                cancelledBefore(call, outcome, instrument);
+                return;
+            }
+            call.header(CANCELLED_ORDERS, outcome.affectedOrders());
+            call.render(
+                orders.size(), () -> call.reply(cancelled(call, orders, collector::list, outcome, instrument)));
+        });
+    }
+
+    /** The orders' ends are the last events of the command. */
+    private static long firstEventSeq(final Outcome outcome)
+    {
+        return outcome.eventSeq() - outcome.affectedOrders() + 1;
+    }
+
+    /** An earlier copy of the request has cancelled the orders, so only the history has them. */
+    private void cancelledBefore(final HttpCall call, final Outcome outcome, final Instrument instrument)
+    {
+        readThenOr(
+            call,
+            (model) ->
+            {
+                final List<OrderState> orders =
+                    accountOf(model, call).closedOrders(MASS_CANCELLED, firstEventSeq(outcome), outcome.eventSeq());
+                if (orders.size() != outcome.affectedOrders())
                 {
                     throw ApiErrors.outcomeUnknown();
-                }));
+                }
+                final Map<Long, OrderListView> lists = new HashMap<>();
+                orders.forEach((order) -> lists.computeIfAbsent(
+                    order.orderListId(), (listId) -> model.orderLists().find(call.accountId(), listId)));
+                call.header(CANCELLED_ORDERS, outcome.affectedOrders());
+                call.render(orders.size(), () -> call.reply(cancelled(call, orders, lists::get, outcome, instrument)));
+            },
+            () ->
+            {
+                throw ApiErrors.outcomeUnknown();
+            });
     }
 
     /** Orders of a list are told with it, in the place of the first. */
     private static JsonText cancelled(
         final HttpCall call,
         final List<OrderState> orders,
-        final OrderLists lists,
+        final LongFunction<OrderListView> lists,
         final Outcome outcome,
         final Instrument instrument)
     {
@@ -370,7 +399,7 @@ final class OrderChangeResource extends Resource
         final JsonText json = new JsonText().beginArray();
         for (final OrderState order : orders)
         {
-            final OrderListView list = lists.find(call.accountId(), order.orderListId());
+            final OrderListView list = lists.apply(order.orderListId());
             if (null == list)
             {
                 OrderJson.cancelled(call, json, order, outcome, instrument, null);

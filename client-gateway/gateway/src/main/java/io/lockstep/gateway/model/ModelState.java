@@ -3,6 +3,7 @@ package io.lockstep.gateway.model;
 import io.lockstep.projection.HashIndex;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,8 @@ final class ModelState
     final AccountMoney.Pools moneyPools = new AccountMoney.Pools();
     /** In the order of creation. Accounts are never removed. */
     final List<AccountView> accounts = new ArrayList<>();
+    /** By account, while a mass cancel of it is under way. */
+    final Long2ObjectHashMap<List<CancelCollector>> cancelCollectors = new Long2ObjectHashMap<>();
     ModelListener listener = ModelListener.NONE;
     ReferenceData referenceData = ReferenceData.EMPTY;
     /** The open orders that a {@link ModelWriter} has yet to write; null while there are none. */

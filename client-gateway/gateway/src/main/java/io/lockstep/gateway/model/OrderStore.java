@@ -164,6 +164,11 @@ final class OrderStore implements OrderListener
         {
             state.listener.onOrderList(done);
         }
+        final List<CancelCollector> collectors = state.cancelCollectors.get(order.accountId());
+        if (null != collectors)
+        {
+            collectors.forEach((collector) -> collector.onClosed(order, done));
+        }
     }
 
     /** Orders, trades and lists of an account. Its open orders may be left to {@link #imageOfOpenOrder}. */

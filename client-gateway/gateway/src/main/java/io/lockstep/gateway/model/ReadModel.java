@@ -5,6 +5,9 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.DirectBuffer;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Everything that the gateway can read: reference data, accounts with balances, orders and trades, price levels. A pure
  * function of the event stream up to {@link #eventSeq()}. Between the events of one command it is in between states;
@@ -49,6 +52,30 @@ public final class ReadModel
     public void listen(final ModelListener modelListener)
     {
         state.listener = modelListener;
+    }
+
+    /**
+     * Pass the orders that an account cancels from here on to a collector.
+     *
+     * @param accountId whose orders.
+     * @param collector until {@link #detach}.
+     */
+    public void attach(final long accountId, final CancelCollector collector)
+    {
+        state.cancelCollectors.computeIfAbsent(accountId, (key) -> new ArrayList<>()).add(collector);
+    }
+
+    /**
+     * @param accountId as attached.
+     * @param collector as attached.
+     */
+    public void detach(final long accountId, final CancelCollector collector)
+    {
+        final List<CancelCollector> collectors = state.cancelCollectors.get(accountId);
+        if (null != collectors && collectors.remove(collector) && collectors.isEmpty())
+        {
+            state.cancelCollectors.remove(accountId);
+        }
     }
 
     /**
@@ -225,6 +252,7 @@ public final class ReadModel
     {
         other.state.keepBooks(state);
         other.state.listener = state.listener;
+        other.state.cancelCollectors.putAll(state.cancelCollectors);
         applier = other.applier;
         state = other.state;
     }

@@ -6,10 +6,15 @@ import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.gateway.http.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.client.GenesisAtLevelEncoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import org.agrona.CloseHelper;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +35,9 @@ final class RealExchange implements AutoCloseable
 {
     static final NewKey ALICE = new NewKey("alice", "secret-of-alice-0123456789");
     static final NewKey BOB = new NewKey("bob", "secret-of-bob-0123456789");
-    private static final NewKey CASHIER = new NewKey("cashier", "secret-of-cashier-0123456789");
+    /** Of Alice's account, with Binance's rule for client order ids. */
+    static final NewKey ALICES_BOT = new NewKey("bot", "secret-of-the-bot-0123456789");
+    static final NewKey CASHIER = new NewKey("cashier", "secret-of-cashier-0123456789");
     private static final NewKey ADMIN = new NewKey("admin", "secret-of-admin-0123456789");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int NODES = 3;
@@ -46,16 +53,27 @@ final class RealExchange implements AutoCloseable
 
     RealExchange(final Path directory) throws IOException
     {
+        this(directory, FeatureLevel.LATEST);
+    }
+
+    RealExchange(final Path directory, final int featureLevel) throws IOException
+    {
         this.directory = directory;
         tradingPort = cluster.freePort();
         trading = launch("trading", tradingPort);
         awaitReady(tradingPort);
-        admin("genesis", "chainId=42");
+        try (TestClient client = cluster.connect(TestPrincipals.ADMIN))
+        {
+            final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+            new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .correlationId(client.nextCorrelationId()).chainId(42).featureLevel(featureLevel);
+            client.call(buffer, MessageHeaderEncoder.ENCODED_LENGTH + GenesisAtLevelEncoder.BLOCK_LENGTH);
+        }
         admin("assets", "assetId=1&code=BTC&scale=8");
         admin("assets", "assetId=2&code=USDT&scale=8");
         admin("instruments", "instrumentId=1&symbol=BTC_USDT&baseAsset=BTC&quoteAsset=USDT&priceScale=2" +
             "&quantityScale=6&tickSize=0.01&maxPrice=10000000&lotSize=0.000001&maxQuantity=100000&minNotional=0" +
-            "&maxNotional=1000000000&makerFeeBps=10&takerFeeBps=20");
+            "&maxNotional=1000000000&makerFeeBps=10&takerFeeBps=20&maxOpenOrders=10000");
         for (final String accountId : new String[]{"1001", "1002"})
         {
             admin("accounts", "accountId=" + accountId);
@@ -70,7 +88,8 @@ final class RealExchange implements AutoCloseable
     {
         final Path keys = directory.resolve(name + ".keys");
         Files.writeString(keys, lines(ALICE, 1001, "READ,TRADE") + lines(BOB, 1002, "READ,TRADE") +
-            lines(CASHIER, 0, "CASHIER") + lines(ADMIN, 0, "ADMIN"));
+            lines(CASHIER, 0, "CASHIER") + lines(ADMIN, 0, "ADMIN") + lines(ALICES_BOT, 1001, "READ,TRADE") +
+            "key.bot.clientOrderIdRule=BINANCE\n");
         Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
         final Properties properties = new Properties();
         properties.setProperty("http.port", "" + port);
@@ -106,6 +125,11 @@ final class RealExchange implements AutoCloseable
     private void awaitReady(final int port)
     {
         Await.until("the gateway is ready", () -> 200 == send(port, "GET", "/readyz", null).statusCode());
+    }
+
+    int tradingPort()
+    {
+        return tradingPort;
     }
 
     int listeningPort()
@@ -169,8 +193,13 @@ final class RealExchange implements AutoCloseable
     private HttpResponse<String> signed(
         final int port, final String method, final String path, final String query, final NewKey key)
     {
-        final String timed = query + (query.isEmpty() ? "" : "&") +
-            "recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        return signed(port, method, path, query, key, System.currentTimeMillis());
+    }
+
+    HttpResponse<String> signed(
+        final int port, final String method, final String path, final String query, final NewKey key, final long timeMs)
+    {
+        final String timed = query + (query.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" + timeMs;
         return send(port, method, path + '?' + timed + "&signature=" + HttpFixture.sign(timed, key), key);
     }
 

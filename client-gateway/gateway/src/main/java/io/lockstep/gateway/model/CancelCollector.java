@@ -1,0 +1,67 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Collects the orders of a mass cancel while the read model applies it, because the history may evict them before
+ * they are reported. Closed orders and done lists never change, so the result can be read on any thread.
+ */
+public final class CancelCollector
+{
+    /** Bounds the answer to about 40 MB. */
+    public static final int MAX_ORDERS = 100_000;
+
+    private final List<OrderView> orders = new ArrayList<>();
+    private final Map<Long, OrderListView> lists = new HashMap<>();
+
+    void onClosed(final OrderView order, final OrderListView doneList)
+    {
+        // The other orders of a list are cancelled with the first.
+        if (!isFull() &&
+            (CloseReason.MASS_CANCEL == order.closeReason() || CloseReason.ORDER_LIST == order.closeReason()))
+        {
+            orders.add(order);
+            if (null != doneList)
+            {
+                lists.put(doneList.orderListId(), doneList);
+            }
+        }
+    }
+
+    /** @return whether later orders were left out. */
+    public boolean isFull()
+    {
+        return MAX_ORDERS == orders.size();
+    }
+
+    /**
+     * @param beginEventSeq first event of a command.
+     * @param endEventSeq   its last event.
+     * @return the orders that it closed, by id.
+     */
+    public List<OrderState> orders(final long beginEventSeq, final long endEventSeq)
+    {
+        return orders.stream()
+            .filter((order) -> order.updateEventSeq() >= beginEventSeq && order.updateEventSeq() <= endEventSeq)
+            .sorted(Comparator.comparingLong(OrderView::orderId))
+            .map(OrderState.class::cast)
+            .toList();
+    }
+
+    /**
+     * @param orderListId of a collected order.
+     * @return its list, or null.
+     */
+    public OrderListView list(final long orderListId)
+    {
+        return lists.get(orderListId);
+    }
+}
