@@ -4,7 +4,6 @@ import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -77,20 +76,22 @@ public final class GatewayBench implements Callable<Integer>
      */
     public static void main(final String[] args)
     {
-        System.exit(new CommandLine(new GatewayBench())
+        System.exit(run(new GatewayBench(), DEFAULTS, args));
+    }
+
+    /** Run a bench with its own defaults for the options of the load client, and return the exit code. */
+    static int run(final Callable<Integer> bench, final Map<String, String> defaults, final String[] args)
+    {
+        return new CommandLine(bench)
             .setCaseInsensitiveEnumValuesAllowed(true)
-            .setDefaultValueProvider(GatewayBench::defaultOf)
+            .setDefaultValueProvider(
+                (argument) -> argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null)
             .setExecutionExceptionHandler((ex, commandLine, parsed) ->
             {
                 System.err.println("bench: " + (ex instanceof SetupFailure ? ex.getMessage() : ex.toString()));
                 return 1;
             })
-            .execute(args));
-    }
-
-    private static String defaultOf(final ArgSpec argument)
-    {
-        return argument instanceof OptionSpec option ? DEFAULTS.get(option.longestName()) : null;
+            .execute(args);
     }
 
     @Override

@@ -67,7 +67,7 @@ final class GatewaySetup implements AccountSetup
     {
         post(admin, "/api/v1/admin/assets", asset(LoadInstrument.BASE_ASSET_ID, LoadInstrument.BASE_CODE));
         post(admin, "/api/v1/admin/assets", asset(LoadInstrument.QUOTE_ASSET_ID, LoadInstrument.QUOTE_CODE));
-        post(admin, "/api/v1/admin/instruments", instrument());
+        createInstrument(LoadInstrument.INSTRUMENT_ID, LoadInstrument.SYMBOL);
         final Map<Long, ApiKey> known = null != apiKeysFile && Files.exists(apiKeysFile) ?
             ApiKey.traders(apiKeysFile) : Map.of();
         for (long accountId = firstAccountId; accountId < firstAccountId + accounts; accountId++)
@@ -76,6 +76,12 @@ final class GatewaySetup implements AccountSetup
             final ApiKey key = known.get(accountId);
             keys.add(null == key ? createKey(accountId) : key);
         }
+    }
+
+    /** Another market of the same assets and rules. */
+    void createInstrument(final int instrumentId, final String symbol)
+    {
+        post(admin, "/api/v1/admin/instruments", instrument(instrumentId, symbol));
     }
 
     private ApiKey createKey(final long accountId)
@@ -111,12 +117,12 @@ final class GatewaySetup implements AccountSetup
         return "assetId=" + assetId + "&code=" + code + "&scale=" + LoadInstrument.ASSET_SCALE;
     }
 
-    private static String instrument()
+    private static String instrument(final int instrumentId, final String symbol)
     {
         final int priceScale = LoadInstrument.PRICE_SCALE;
         final int quantityScale = LoadInstrument.QUANTITY_SCALE;
-        return "instrumentId=" + LoadInstrument.INSTRUMENT_ID +
-            "&symbol=" + LoadInstrument.SYMBOL +
+        return "instrumentId=" + instrumentId +
+            "&symbol=" + symbol +
             "&baseAssetId=" + LoadInstrument.BASE_ASSET_ID +
             "&quoteAssetId=" + LoadInstrument.QUOTE_ASSET_ID +
             "&priceScale=" + priceScale +
@@ -135,12 +141,12 @@ final class GatewaySetup implements AccountSetup
             "&priceBandBps=0";
     }
 
-    private static String decimal(final long mantissa, final int scale)
+    static String decimal(final long mantissa, final int scale)
     {
         return BigDecimal.valueOf(mantissa, scale).toPlainString();
     }
 
-    private Map<String, String> post(final RequestSigner signer, final String path, final String params)
+    Map<String, String> post(final RequestSigner signer, final String path, final String params)
     {
         final String body = signer.signPost(path, params + "&timestamp=" + System.currentTimeMillis());
         final HttpRequest request = HttpRequest.newBuilder(url.resolve(path))

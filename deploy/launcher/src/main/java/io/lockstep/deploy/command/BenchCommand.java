@@ -33,7 +33,8 @@ import java.util.function.Function;
     description = "Measure the core beside exchange-core, three nodes beside a cluster that only echoes, the " +
         "settlement bridge beside the stores' own clients, or the gateway beside a bare server: that of the running " +
         "exchange, else of one that is made for it. capacity fills an exchange with open orders and restarts its " +
-        "gateway. bench core --help says more, and so on.")
+        "gateway. isolation measures one user's orders while another floods the gateway. bench core --help says " +
+        "more, and so on.")
 public final class BenchCommand implements Callable<Integer>
 {
     private static final String CORE = "core";
@@ -41,13 +42,16 @@ public final class BenchCommand implements Callable<Integer>
     private static final String GATEWAY = "gateway";
     private static final String SETTLEMENT = "settlement";
     private static final String CAPACITY = "capacity";
+    private static final String ISOLATION = "isolation";
+    private static final Set<String> NODES_AND_GATEWAY =
+        Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY);
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
 
     @Mixin
     private InstanceOption instanceOption;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT",
-        description = "core, cluster, gateway, settlement or capacity.")
+        description = "core, cluster, gateway, settlement, capacity or isolation.")
     private String what;
 
     @Unmatched
@@ -76,11 +80,13 @@ public final class BenchCommand implements Callable<Integer>
             case CLUSTER -> run(ToolCommand.cluster(sources, arguments));
             case GATEWAY -> gateway(sources);
             case SETTLEMENT -> settlement(sources);
+            case ISOLATION -> isolation(sources);
             case CAPACITY -> new CommandLine(new CapacityBench(sources))
                 .setExecutionExceptionHandler(spec.commandLine().getExecutionExceptionHandler())
                 .execute(arguments.toArray(String[]::new));
             default -> throw new ParameterException(spec.commandLine(),
-                "bench what? There are: " + String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY));
+                "bench what? There are: " +
+                String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION));
         };
     }
 
@@ -97,9 +103,17 @@ public final class BenchCommand implements Callable<Integer>
         {
             return run(new ExchangeParts(sources, running).gatewayBenchCommand(arguments));
         }
-        return runOnOwn(sources, GATEWAY,
-            Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY),
-            (parts) -> parts.gatewayBenchCommand(arguments));
+        return runOnOwn(sources, GATEWAY, NODES_AND_GATEWAY, (parts) -> parts.gatewayBenchCommand(arguments));
+    }
+
+    /** Never on the running exchange, whose users it would disturb. */
+    private int isolation(final SourceTree sources)
+    {
+        if (arguments.stream().anyMatch(List.of("-h", "--help")::contains))
+        {
+            return run(new ExchangeParts(sources, instanceOption.instance()).isolationBenchCommand(arguments));
+        }
+        return runOnOwn(sources, ISOLATION, NODES_AND_GATEWAY, (parts) -> parts.isolationBenchCommand(arguments));
     }
 
     private int settlement(final SourceTree sources)

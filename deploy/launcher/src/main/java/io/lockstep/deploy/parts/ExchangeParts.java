@@ -141,6 +141,15 @@ public final class ExchangeParts
 
     /**
      * @param options of the measurement.
+     * @return how to measure one user's orders beside another's floods, on the instance.
+     */
+    public List<String> isolationBenchCommand(final List<String> options)
+    {
+        return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.load.IsolationBench", options);
+    }
+
+    /**
+     * @param options of the measurement.
      * @return how to measure the settlement bridge on the stores of the instance, which it empties.
      */
     public List<String> settlementBenchCommand(final List<String> options)

@@ -1,0 +1,74 @@
+package io.lockstep.benchmarks.load;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+
+/** Sends one bad request without a key again as soon as it is answered, each time over a new connection. */
+final class BadRequestFlood implements Callable<Long>
+{
+    private static final int TIMEOUT_MS = 10_000;
+    private static final int BODY_BYTES = 60_000;
+
+    private final InetSocketAddress gateway;
+    private final byte[] request;
+    private final String expected;
+    private final BooleanSupplier isRunning;
+
+    private BadRequestFlood(
+        final URI url, final String head, final String body, final int errorCode, final BooleanSupplier isRunning)
+    {
+        this.gateway = new InetSocketAddress(url.getHost(), url.getPort());
+        this.request = (head + "Host: " + url.getAuthority() + "\r\nContent-Length: " + body.length() + "\r\n\r\n" +
+            body).getBytes(StandardCharsets.US_ASCII);
+        this.expected = "{\"code\":" + errorCode + ',';
+        this.isRunning = isRunning;
+    }
+
+    /** A WebSocket handshake with a broken escape and a long body. */
+    static BadRequestFlood handshakes(final URI url, final BooleanSupplier isRunning)
+    {
+        return new BadRequestFlood(
+            url, "GET /ws/%zz HTTP/1.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n" +
+            "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n", "x".repeat(BODY_BYTES), -1100, isRunning);
+    }
+
+    /** An exchangeInfo that lists one symbol thousands of times. */
+    static BadRequestFlood symbolLists(final URI url, final BooleanSupplier isRunning)
+    {
+        final String symbol = '"' + LoadInstrument.HTTP_SYMBOL + '"';
+        return new BadRequestFlood(
+            url, "GET /api/v3/exchangeInfo HTTP/1.1\r\nConnection: close\r\n" +
+            "Content-Type: application/x-www-form-urlencoded\r\n",
+            "symbols=[" + (symbol + ',').repeat(BODY_BYTES / (symbol.length() + 1)) + symbol + ']', -1151, isRunning);
+    }
+
+    /** Returns how many were answered. Any answer but the documented reject is a failure. */
+    @Override
+    public Long call() throws IOException
+    {
+        long answered = 0;
+        while (isRunning.getAsBoolean())
+        {
+            try (Socket socket = new Socket())
+            {
+                // A reset leaves no TIME_WAIT, which would use up the machine's ports.
+                socket.setSoLinger(true, 0);
+                socket.setSoTimeout(TIMEOUT_MS);
+                socket.connect(gateway, TIMEOUT_MS);
+                socket.getOutputStream().write(request);
+                final String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+                if (!answer.contains(expected))
+                {
+                    throw new IOException("a bad request was answered with: " + answer.lines().findFirst().orElse(""));
+                }
+                answered++;
+            }
+        }
+        return answered;
+    }
+}

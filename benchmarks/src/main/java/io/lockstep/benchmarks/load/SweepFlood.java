@@ -1,0 +1,142 @@
+package io.lockstep.benchmarks.load;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler.ClientHandshakeStateEvent;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Fills a market of its own with icebergs and takes them all with one order, again and again. The taker reads its
+ * account stream.
+ */
+final class SweepFlood implements AutoCloseable
+{
+    static final int ICEBERG_PARTS = 100;
+
+    private static final int INSTRUMENT_ID = LoadInstrument.INSTRUMENT_ID + 1;
+    private static final String SYMBOL = "SWEEP";
+    private static final int FUNDED_ORDERS = 10_000_000;
+    private static final long CONNECT_TIMEOUT_S = 10;
+
+    private final EventLoopGroup group = WebSocketClients.threads(1);
+    private final LongAdder reports = new LongAdder();
+    private final GatewaySetup accounts;
+    private final RequestSigner maker;
+    private final RequestSigner taker;
+    private final URI url;
+    private final int icebergs;
+    private int resting;
+
+    /** Uses the two accounts behind those of the options. */
+    SweepFlood(final LoadOptions options, final int fills)
+    {
+        url = options.gatewayUrl;
+        icebergs = fills / ICEBERG_PARTS;
+        accounts = new GatewaySetup(
+            url, ApiKey.read(options.adminKeyFile), ApiKey.read(options.cashierKeyFile), null,
+            options.firstAccountId + options.accounts, 2);
+        accounts.create();
+        accounts.createInstrument(INSTRUMENT_ID, SYMBOL);
+        accounts.fund("sweep" + System.currentTimeMillis(), FUNDED_ORDERS);
+        maker = new RequestSigner(accounts.keys().get(0));
+        taker = new RequestSigner(accounts.keys().get(1));
+    }
+
+    /** Fill the book now, so that a run begins with its first sweep. */
+    void fillBook(final BooleanSupplier isRunning)
+    {
+        for (; resting < icebergs && isRunning.getAsBoolean(); resting++)
+        {
+            accounts.post(maker, "/api/v3/order", order("SELL", 1) + "&icebergQty=" +
+                GatewaySetup.decimal(LoadInstrument.QUANTITY / ICEBERG_PARTS, LoadInstrument.QUANTITY_SCALE));
+        }
+    }
+
+    /** Returns the number of sweeps. */
+    long run(final BooleanSupplier isRunning) throws Exception
+    {
+        long sweeps = 0;
+        Channel stream = null;
+        try
+        {
+            for (; isRunning.getAsBoolean(); fillBook(isRunning))
+            {
+                // The gateway drops a reader that falls too far behind.
+                stream = null != stream && stream.isActive() ? stream : subscribe();
+                final String status = accounts.post(taker, "/api/v3/order", order("BUY", resting)).get("status");
+                if (!"FILLED".equals(status))
+                {
+                    throw new IOException("the sweep is " + status);
+                }
+                resting = 0;
+                sweeps++;
+            }
+            return sweeps;
+        }
+        finally
+        {
+            if (null != stream)
+            {
+                stream.close();
+            }
+        }
+    }
+
+    /** The messages that the taker's stream has delivered. */
+    long reports()
+    {
+        return reports.sum();
+    }
+
+    private static String order(final String side, final int icebergCount)
+    {
+        return "symbol=" + SYMBOL + "&side=" + side + "&type=LIMIT&timeInForce=GTC&price=" +
+            GatewaySetup.decimal(LoadInstrument.MIDDLE_PRICE, LoadInstrument.PRICE_SCALE) + "&quantity=" +
+            GatewaySetup.decimal(icebergCount * LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE);
+    }
+
+    private Channel subscribe() throws Exception
+    {
+        final String listenKey = accounts.post(taker, "/api/v3/userDataStream", "recvWindow=5000").get("listenKey");
+        final CompletableFuture<Channel> opened = new CompletableFuture<>();
+        WebSocketClients.of(group, url, "/ws/" + listenKey, () -> new SimpleChannelInboundHandler<TextWebSocketFrame>()
+        {
+            @Override
+            public void userEventTriggered(final ChannelHandlerContext context, final Object event)
+            {
+                if (ClientHandshakeStateEvent.HANDSHAKE_COMPLETE == event)
+                {
+                    opened.complete(context.channel());
+                }
+            }
+
+            @Override
+            protected void channelRead0(final ChannelHandlerContext context, final TextWebSocketFrame frame)
+            {
+                reports.increment();
+            }
+
+            @Override
+            public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
+            {
+                context.close();
+            }
+        }).connect();
+        return opened.get(CONNECT_TIMEOUT_S, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close()
+    {
+        group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    }
+}
