@@ -386,4 +386,19 @@ public final class ApiErrors
             429, -1003, "Too many connections; current limit is " + limit + " per IP address.",
             "limit.connections.per.address: " + limit + " are in use", null).retryAfter(1);
     }
+
+    /**
+     * A client's long queries have taken more than its share of the read model's thread.
+     *
+     * @param share   of the thread's time that a client has: one part in this many.
+     * @param seconds until it may ask again.
+     * @return the error.
+     */
+    public static ApiException tooMuchReadTime(final long share, final long seconds)
+    {
+        return new ApiException(
+            429, -1003, "Too many requests queued.",
+            "long queries have taken more than 1/" + share + " of the read model's time; wait " + seconds + " s", null)
+            .retryAfter(seconds);
+    }
 }

@@ -32,7 +32,7 @@ final class GatewayMetrics
     private static final Metric IN_FLIGHT =
         LIST.gauge("lockstep_gateway_in_flight", "Requests that wait for the cluster or the read model.");
     private static final Metric MAX_IN_FLIGHT = LIST.gauge(
-        "lockstep_gateway_in_flight_limit", "How many may wait; more are refused. Setting cluster.max.in.flight.");
+        "lockstep_gateway_in_flight_limit", "How many orders may wait, and as many queries: cluster.max.in.flight.");
     private static final Metric COMMANDS = LIST.histogram("lockstep_gateway_command_seconds",
         "Time from handing a command to the cluster's thread to the cluster's answer.");
     private static final Metric EVENT_SEQ =

@@ -113,6 +113,21 @@ public final class OrderView implements OrderState
         trail(progress.trailingDelta(), progress.trailingTimeNs());
     }
 
+    /** The order as it is now, for another thread. Orders of other classes are immutable already. */
+    public static OrderState snapshotOf(final OrderState order)
+    {
+        if (!(order instanceof OrderView view))
+        {
+            return order;
+        }
+        final OrderView copy = new OrderView(view.terms(), view.progress());
+        if (!view.oldClientOrderId().isEmpty())
+        {
+            copy.writableRare().oldClientOrderId = view.oldClientOrderId();
+        }
+        return copy;
+    }
+
     public OrderTerms terms()
     {
         return new OrderTerms(

@@ -13,6 +13,8 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.AccountStatus;
 
+import java.util.Collection;
+
 /** Balances, trades and rates of the key's own account, in the dialect. */
 final class AccountResource extends Resource
 {
@@ -40,7 +42,7 @@ final class AccountResource extends Resource
     {
         final boolean omitZero = call.params().optionalBoolean("omitZeroBalances");
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
             final AccountView account = accountOf(model, call);
             final boolean isActive = AccountStatus.ACTIVE == account.status();
@@ -62,19 +64,24 @@ final class AccountResource extends Resource
                 .field("updateTime", call.time(account.updateTimeNs()))
                 .beginArray("permissions").value("SPOT").endArray()
                 .beginArray("balances");
-            for (final Asset asset : model.referenceData().assets())
+            final Collection<Asset> assets = model.referenceData().assets();
+            final BalanceSnapshot balances = new BalanceSnapshot(account);
+            call.render(assets.size(), () ->
             {
-                final BalanceView balance = account.balance(asset.assetId());
-                if (!omitZero || 0 != balance.available() || 0 != balance.held())
+                for (final Asset asset : assets)
                 {
-                    json.beginObject()
-                        .field("asset", asset.code())
-                        .field("free", balance.available(), asset.scale())
-                        .field("locked", balance.held(), asset.scale())
-                        .endObject();
+                    final BalanceView balance = balances.of(asset);
+                    if (!omitZero || 0 != balance.available() || 0 != balance.held())
+                    {
+                        json.beginObject()
+                            .field("asset", asset.code())
+                            .field("free", balance.available(), asset.scale())
+                            .field("locked", balance.held(), asset.scale())
+                            .endObject();
+                    }
                 }
-            }
-            return json.endArray().endObject();
+                call.reply(json.endArray().endObject());
+            });
         });
     }
 

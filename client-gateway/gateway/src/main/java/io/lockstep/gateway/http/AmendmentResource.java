@@ -15,6 +15,8 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
+import java.util.List;
+
 /** How an order's owner changed its quantity. */
 final class AmendmentResource extends Resource
 {
@@ -39,7 +41,7 @@ final class AmendmentResource extends Resource
         final long fromExecutionId = call.params().optionalId("fromExecutionId", 0);
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_AMENDMENTS, DEFAULT_AMENDMENTS);
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
             requireKept(accountOf(model, call), instrument, orderId);
             final OrderAmendments amendments = model.amendments();
@@ -50,10 +52,8 @@ final class AmendmentResource extends Resource
                     "fromExecutionId: amendments of order " + orderId + " up to executionId " + lastMissing +
                     " are no longer kept here; send fromExecutionId=" + (lastMissing + 1) + " or more");
             }
-            final JsonText json = new JsonText().beginArray();
-            amendments.of(orderId, fromExecutionId, limit).forEach((amendment) ->
+            call.replyList(List.copyOf(amendments.of(orderId, fromExecutionId, limit)), (json, amendment) ->
                 write(call, json, amendment, orderId, instrument));
-            return json.endArray();
         });
     }
 

@@ -10,13 +10,13 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
@@ -127,19 +127,18 @@ final class AncestorResource extends Resource
     private void balance(final HttpCall call)
     {
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
-            final JsonText json = new JsonText().beginArray();
-            for (final BalanceView balance : accountOf(model, call).balances())
+            final ReferenceData data = model.referenceData();
+            call.replyList(List.copyOf(accountOf(model, call).balances()), (json, balance) ->
             {
-                final Asset asset = model.referenceData().asset(balance.assetId());
+                final Asset asset = data.asset(balance.assetId());
                 json.beginObject()
                     .field("asset", asset.code())
                     .field("avail", balance.available(), asset.scale())
                     .field("frozen", balance.held(), asset.scale())
                     .endObject();
-            }
-            return json.endArray();
+            });
         });
     }
 
@@ -173,9 +172,10 @@ final class AncestorResource extends Resource
         {
             final List<OrderState> open = query.account().openOrders((order) ->
                 null == query.instrument() || query.instrument().instrumentId() == order.instrumentId());
-            reply(
-                call, query.model().referenceData(),
-                open.subList(Math.max(0, open.size() - query.limit()), open.size()));
+            final ReferenceData data = query.model().referenceData();
+            final List<OrderState> newest = open.stream().skip(Math.max(0, open.size() - query.limit()))
+                .map(OrderView::snapshotOf).toList();
+            call.render(newest.size(), () -> reply(call, data, newest));
         });
     }
 

@@ -51,7 +51,7 @@ final class CandleResource extends Resource
         final int limit = (int)Math.min(
             MAX_CANDLES, params.optionalLong("limit", 1, Integer.MAX_VALUE, DEFAULT_CANDLES));
         params.requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
             final Candles candles = model.book(instrument.instrumentId()).candles();
             final long latestMs =
@@ -66,9 +66,7 @@ final class CandleResource extends Resource
                     "startTime, endTime, limit: candles of " + interval.code() + " in this time zone begin at " +
                     call.time(TimeUnit.MILLISECONDS.toNanos(page.keptFromMs())));
             }
-            final JsonText json = new JsonText().beginArray();
-            page.candles().forEach((candle) -> write(call, json, instrument, candle));
-            return json.endArray();
+            call.replyList(page.candles(), (json, candle) -> write(call, json, instrument, candle));
         });
     }
 

@@ -6,19 +6,28 @@ import io.lockstep.gateway.model.BookView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * The price levels of markets as text, written once for all who ask before a level changes. Any thread may look for an
- * answer; only the read model's thread writes one.
+ * answer; only the read model's thread reads a book.
  */
 final class DepthAnswers
 {
     /** Keep at most 32 MiB, for an answer of so many levels takes up to 64 KiB. */
     private static final int SLOTS = 512;
     private static final int MAX_LEVELS = 1_000;
+    /** A level is much shorter than an order or a trade. */
+    private static final int LEVELS_PER_ROW = 8;
 
     private final AtomicReferenceArray<Answer> answers = new AtomicReferenceArray<>(SLOTS);
+
+    private record Level(long price, BigInteger quantity)
+    {
+    }
 
     private record Answer(int instrumentId, int limit, BookView book, long lastUpdateId, String json)
     {
@@ -35,22 +44,34 @@ final class DepthAnswers
         return null != answer && answer.isOf(instrument, limit) ? answer.json : null;
     }
 
-    /** The best levels of each side. */
-    String of(final Instrument instrument, final BookView book, final int limit)
+    /** Reply with the best levels of each side. */
+    void reply(final HttpCall call, final Instrument instrument, final BookView book, final int limit)
     {
         // Others have asked while this one waited for the read model.
         final String known = find(instrument, limit);
         if (null != known)
         {
-            return known;
+            call.replyJson(known);
+            return;
         }
-        final String json = write(instrument, book, limit);
-        if (limit <= MAX_LEVELS)
+        final long lastUpdateId = book.lastUpdateId();
+        final List<Level> bids = new ArrayList<>();
+        final List<Level> asks = new ArrayList<>();
+        book.levels(Side.BUY, limit, (price, quantity) -> bids.add(new Level(price, quantity)));
+        book.levels(Side.SELL, limit, (price, quantity) -> asks.add(new Level(price, quantity)));
+        call.render((bids.size() + asks.size()) / LEVELS_PER_ROW, () ->
         {
-            answers.set(slot(instrument, limit),
-                new Answer(instrument.instrumentId(), limit, book, book.lastUpdateId(), json));
-        }
-        return json;
+            final JsonText text = new JsonText().beginObject().field("lastUpdateId", lastUpdateId);
+            write(text.beginArray("bids"), bids, instrument);
+            write(text.beginArray("asks"), asks, instrument);
+            final String json = text.endObject().toString();
+            if (limit <= MAX_LEVELS)
+            {
+                answers.set(
+                    slot(instrument, limit), new Answer(instrument.instrumentId(), limit, book, lastUpdateId, json));
+            }
+            call.replyJson(json);
+        });
     }
 
     private static int slot(final Instrument instrument, final int limit)
@@ -58,17 +79,11 @@ final class DepthAnswers
         return Math.floorMod(31 * instrument.instrumentId() + limit, SLOTS);
     }
 
-    private static String write(final Instrument instrument, final BookView book, final int limit)
+    private static void write(final JsonText json, final List<Level> levels, final Instrument instrument)
     {
-        final JsonText json = new JsonText().beginObject().field("lastUpdateId", book.lastUpdateId());
-        for (final Side side : new Side[]{Side.BUY, Side.SELL})
-        {
-            json.beginArray(Side.BUY == side ? "bids" : "asks");
-            book.levels(side, limit, (price, quantity) -> json.beginArray()
-                .decimal(price, instrument.priceScale())
-                .value(Decimals.toText(quantity, instrument.quantityScale())).endArray());
-            json.endArray();
-        }
-        return json.endObject().toString();
+        levels.forEach((level) -> json.beginArray()
+            .decimal(level.price(), instrument.priceScale())
+            .value(Decimals.toText(level.quantity(), instrument.quantityScale())).endArray());
+        json.endArray();
     }
 }

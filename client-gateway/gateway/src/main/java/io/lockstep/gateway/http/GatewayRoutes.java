@@ -59,6 +59,7 @@ public final class GatewayRoutes
         new OrderListResource(port, new OrderListParams(clientOrderIds), history).addTo(router);
         new OrderBatchResource(port, orders, meter).addTo(router);
         new OrderChangeResource(port, orderParams, orders).addTo(router);
+        new OpenOrdersResource(port).addTo(router);
         new AmendmentResource(port).addTo(router);
         new AccountResource(port, history).addTo(router);
         new ListenKeyResource(listenKeys, keys).addTo(router);

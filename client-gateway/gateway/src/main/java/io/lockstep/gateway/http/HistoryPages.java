@@ -3,7 +3,6 @@ package io.lockstep.gateway.http;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.RejectTable;
-import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.AggregateTrade;
@@ -17,6 +16,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.ArrayList;
@@ -44,10 +44,10 @@ public final class HistoryPages
 
     private static final Comparator<OrderState> ORDERS_BY_ID = Comparator.comparingLong(OrderState::orderId);
     private static final Kind<OrderState> ORDERS = new Kind<>(
-        "orders", OrderState::orderId, ORDERS_BY_ID, OrderReport::of);
+        "orders", OrderState::orderId, ORDERS_BY_ID, OrderView::snapshotOf);
     private static final Kind<OrderState> ORDERS_BY_TIME = new Kind<>(
         "orders", OrderState::orderId, Comparator.comparingLong(OrderState::updateTimeNs).thenComparing(ORDERS_BY_ID),
-        OrderReport::of);
+        OrderView::snapshotOf);
     private static final Kind<AccountTrade> ACCOUNT_TRADES = new Kind<>(
         "trades", (trade) -> new Side(trade.trade().tradeId(), trade.isBuyer()),
         Comparator.comparingLong((trade) -> trade.trade().tradeId()), UnaryOperator.identity());
@@ -59,7 +59,7 @@ public final class HistoryPages
 
     private static final Kind<OrderListView> ORDER_LISTS = new Kind<>(
         "order lists", OrderListView::orderListId, Comparator.comparingLong(OrderListView::orderListId),
-        (list) -> list.copy(OrderReport::of));
+        (list) -> list.copy(OrderView::snapshotOf));
 
     private static final String NO_STORE = "there is no store of older ones";
     private static final String STORE_NOT_REACHED = "the store of older ones cannot be reached";
@@ -188,12 +188,12 @@ public final class HistoryPages
         final Consumer<List<T>> reader,
         final String... bounds)
     {
+        final List<T> kept = page.entries().stream().map(kind.copy()).toList();
         if (page.isWhole())
         {
-            reader.accept(page.entries());
+            call.render(kept.size(), () -> reader.accept(kept));
             return;
         }
-        final List<T> kept = page.entries().stream().map(kind.copy()).toList();
         ask(call, (store) -> refusal(call, page, kind.name(), store, bounds), () ->
             reader.accept(merge(lookUp.get(), kept, query, kind)));
     }
@@ -242,7 +242,7 @@ public final class HistoryPages
         final HistoryPage<MoneyMovement> page = account.money().movements(isDeposit, query, filter);
         if (page.isWhole())
         {
-            reader.accept(page.entries());
+            call.render(page.entries().size(), () -> reader.accept(page.entries()));
             return;
         }
         final long accountId = account.accountId();

@@ -5,6 +5,7 @@ import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.limits.ReadTimeLimits;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.Permission;
@@ -15,8 +16,10 @@ import org.slf4j.LoggerFactory;
 
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
@@ -83,6 +86,8 @@ public final class HttpCall
     private IntConsumer sizeListener;
     private Requester requester = Requester.ANONYMOUS;
     private RenderQueue renderQueue;
+    private ReadTimeLimits readTimeLimits;
+    private int reservedRows;
 
     /** How an error is written. */
     public enum ErrorStyle
@@ -111,7 +116,7 @@ public final class HttpCall
         part.signedAtNs = signedAtNs;
         part.expiresAtUs = expiresAtUs;
         part.answerTimes = answerTimes;
-        part.admitted(requester, renderQueue);
+        part.admitted(requester, renderQueue, readTimeLimits);
         return part;
     }
 
@@ -170,10 +175,11 @@ public final class HttpCall
         expiresAtUs = expiryUs;
     }
 
-    void admitted(final Requester origin, final RenderQueue queue)
+    void admitted(final Requester origin, final RenderQueue queue, final ReadTimeLimits limits)
     {
         requester = origin;
         renderQueue = queue;
+        readTimeLimits = limits;
     }
 
     Requester requester()
@@ -181,10 +187,43 @@ public final class HttpCall
         return requester;
     }
 
-    /** Reply with a number of rows. The renderer may run on another thread, so it must not touch the model. */
+    /** Do a part of the work on the read model's thread, where a query counts towards its client's share. */
+    void runRead(final Runnable work)
+    {
+        run(Requester.Lane.QUERY == requester.lane() ? () -> readTimeLimits.run(requester.clientId(), work) : work);
+    }
+
+    /** Claim room for a long answer until it is sent. Without room this throws. Only the first claim counts. */
+    void reserve(final int rows)
+    {
+        if (0 == reservedRows && rows > RenderQueue.MAX_INLINE_ROWS)
+        {
+            renderQueue.reserve(requester, rows);
+            reservedRows = rows;
+        }
+    }
+
+    /** Run a renderer that replies. With many rows it runs on another thread, so it must not touch the model. */
     void render(final int rows, final Runnable renderer)
     {
-        renderQueue.execute(requester, rows, () -> run(renderer));
+        if (rows <= RenderQueue.MAX_INLINE_ROWS)
+        {
+            renderer.run();
+            return;
+        }
+        reserve(rows);
+        renderQueue.execute(requester, () -> run(renderer));
+    }
+
+    /** Reply with a JSON list. The rows must be immutable, as for {@link #render}. */
+    <T> void replyList(final Collection<T> rows, final BiConsumer<JsonText, T> writer)
+    {
+        render(rows.size(), () ->
+        {
+            final JsonText json = new JsonText().beginArray();
+            rows.forEach((row) -> writer.accept(json, row));
+            reply(json.endArray());
+        });
     }
 
     /** The bytes that are equal in all copies of this request. */
@@ -422,6 +461,10 @@ public final class HttpCall
             if (null != answerListener)
             {
                 answerListener.accept(httpStatus);
+            }
+            if (0 != reservedRows)
+            {
+                renderQueue.release(requester, reservedRows);
             }
             if (null != sizeListener)
             {

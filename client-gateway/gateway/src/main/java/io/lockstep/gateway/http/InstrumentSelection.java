@@ -10,7 +10,9 @@ import io.lockstep.projection.ReferenceData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -37,8 +39,30 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         {
             return new InstrumentSelection(List.of(instruments.apply(symbol)), true, status);
         }
-        return new InstrumentSelection(
-            null == symbols ? null : strings("symbols", symbols).stream().map(instruments).toList(), false, status);
+        return new InstrumentSelection(null == symbols ? null : distinct(symbols, instruments), false, status);
+    }
+
+    /** By instrument, because a symbol has several spellings. No list is thus longer than that of all markets. */
+    private static List<Instrument> distinct(final String symbols, final Function<String, Instrument> instruments)
+    {
+        final Map<Integer, Instrument> byId = new LinkedHashMap<>();
+        for (final String symbol : strings("symbols", symbols))
+        {
+            final Instrument instrument = instruments.apply(symbol);
+            if (null != byId.put(instrument.instrumentId(), instrument))
+            {
+                throw ApiErrors.badRequest(
+                    -1151, "Symbol is present multiple times in the list.",
+                    "symbols: " + instrument.compactSymbol() + " may be there once");
+            }
+        }
+        return List.copyOf(byId.values());
+    }
+
+    /** How many instruments there are before their status is looked at. */
+    int size(final ReferenceData referenceData)
+    {
+        return null == named ? referenceData.instruments().size() : named.size();
     }
 
     /** The instruments as they are in the model, not as they were when the request was read. */

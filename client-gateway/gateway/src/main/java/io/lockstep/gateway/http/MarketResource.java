@@ -5,6 +5,7 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -69,20 +70,23 @@ final class MarketResource extends Resource
         final boolean hasPermissionSets =
             !params.has("showPermissionSets") || params.optionalBoolean("showPermissionSets");
         params.requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
-            final JsonText json = serverTime(call, new JsonText().beginObject().field("timezone", "UTC"))
-                .beginArray("rateLimits");
-            meter.writeLimits(json);
-            json.endArray()
-                .beginArray("exchangeFilters").endArray()
-                .beginArray("symbols");
-            if (isPermitted)
+            final ReferenceData data = model.referenceData();
+            call.render(isPermitted ? selection.size(data) : 0, () ->
             {
-                selection.in(model.referenceData()).forEach((instrument) ->
-                    symbol(json, instrument, hasPermissionSets));
-            }
-            return json.endArray().endObject();
+                final JsonText json = serverTime(call, new JsonText().beginObject().field("timezone", "UTC"))
+                    .beginArray("rateLimits");
+                meter.writeLimits(json);
+                json.endArray()
+                    .beginArray("exchangeFilters").endArray()
+                    .beginArray("symbols");
+                if (isPermitted)
+                {
+                    selection.in(data).forEach((instrument) -> symbol(json, instrument, hasPermissionSets));
+                }
+                call.reply(json.endArray().endObject());
+            });
         });
     }
 
@@ -221,7 +225,7 @@ final class MarketResource extends Resource
         readThen(call, (model) ->
         {
             final Instrument instrument = selection.in(model.referenceData()).get(0);
-            call.replyJson(depthAnswers.of(instrument, model.book(instrument.instrumentId()), limit));
+            depthAnswers.reply(call, instrument, model.book(instrument.instrumentId()), limit);
         });
     }
 

@@ -18,6 +18,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
@@ -236,11 +238,16 @@ final class OrderChangeResource extends Resource
     /** The answer tells of the new order; the old one is in the model, if that is there in time. */
     private void replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
     {
-        withFills(call, wanted.detail(), outcome, (fills) -> readThenOr(
-            call,
-            (model) -> call.reply(replaced(
-                call, wanted, outcome, accountOf(model, call).replacedBy(outcome.order().orderId()), fills)),
-            () -> call.reply(replaced(call, wanted, outcome, null, fills))));
+        withFills(call, wanted.detail(), outcome, (fills) ->
+        {
+            final Consumer<OrderState> reply = (old) -> call.render(
+                OrderJson.rows(wanted.detail(), fills), () -> call.reply(replaced(call, wanted, outcome, old, fills)));
+            readThenOr(
+                call,
+                (model) -> reply.accept(
+                    OrderView.snapshotOf(accountOf(model, call).replacedBy(outcome.order().orderId()))),
+                () -> reply.accept(null));
+        });
     }
 
     private JsonText replaced(

@@ -42,6 +42,12 @@ final class OrderJson
         return json;
     }
 
+    /** The fills that an answer lists. */
+    static int rows(final Detail detail, final List<FillReport> fills)
+    {
+        return Detail.FULL == detail && null != fills ? fills.size() : 0;
+    }
+
     /** An order without a list of fills is told without them: an empty list would say that there are none. */
     static void placed(
         final HttpCall call,

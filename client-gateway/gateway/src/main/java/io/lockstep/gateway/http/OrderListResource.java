@@ -15,6 +15,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -230,12 +231,18 @@ final class OrderListResource extends Resource
     private void open(final HttpCall call)
     {
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
-            final JsonText json = new JsonText().beginArray();
-            model.orderLists().lists(call.accountId(), (list) -> !list.isDone())
-                .forEach((list) -> write(call, json, list, model.referenceData()));
-            return json.endArray();
+            final ReferenceData data = model.referenceData();
+            final List<OrderListView> open = model.orderLists().lists(call.accountId(), (list) -> !list.isDone());
+            if (open.size() > OpenOrdersResource.MAX_ROWS)
+            {
+                throw OpenOrdersResource.tooMany(open.size(), "order lists", "page through allOrderList");
+            }
+            call.reserve(open.size());
+            call.replyList(
+                open.stream().map((list) -> list.copy(OrderView::snapshotOf)).toList(),
+                (json, list) -> write(call, json, list, data));
         });
     }
 

@@ -14,7 +14,6 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
-import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
@@ -58,7 +57,6 @@ final class OrderResource extends Resource
         router.signed("POST", "/api/v3/order/test", Permission.TRADE, this::check);
         router.signed("DELETE", "/api/v3/order", Permission.TRADE, this::cancel);
         router.signed("GET", "/api/v3/order", Permission.READ, this::query);
-        router.signed("GET", "/api/v3/openOrders", Permission.READ, this::openOrders);
         router.signed("GET", "/api/v3/allOrders", Permission.READ, this::allOrders);
     }
 
@@ -75,7 +73,8 @@ final class OrderResource extends Resource
         final HttpCall call, final Instrument instrument, final NewOrder order, final OrderJson.Detail detail)
     {
         final Consumer<Outcome> answer = (outcome) -> withFills(call, detail, outcome, (fills) ->
-            call.reply(OrderJson.placed(call, outcome, fills, instrument, detail, referenceData())));
+            call.render(OrderJson.rows(detail, fills), () ->
+                call.reply(OrderJson.placed(call, outcome, fills, instrument, detail, referenceData()))));
         submitThen(call, order, (outcome) ->
         {
             final boolean isIdTaken = outcome.isRedundant() || RejectCode.DUPLICATE_CLIENT_ORDER_ID == outcome.reject();
@@ -298,20 +297,6 @@ final class OrderResource extends Resource
         }));
     }
 
-    private void openOrders(final HttpCall call)
-    {
-        final Instrument instrument = optionalInstrument(call);
-        call.params().requireAllRead();
-        read(call, (model) ->
-        {
-            final JsonText json = new JsonText().beginArray();
-            final ReferenceData data = model.referenceData();
-            accountOf(model, call).openOrders((order) -> matches(order, instrument)).forEach((order) ->
-                OrderJson.queried(call, json, order, data.instrument(order.instrumentId())));
-            return json.endArray();
-        });
-    }
-
     /** From an order id on by id; within times by the last change, so that no change is missed; else the newest. */
     private void allOrders(final HttpCall call)
     {
@@ -339,10 +324,5 @@ final class OrderResource extends Resource
         final JsonText json = new JsonText();
         OrderJson.queried(call, json, order, instrument);
         return json;
-    }
-
-    private static boolean matches(final OrderState order, final Instrument instrument)
-    {
-        return null == instrument || order.instrumentId() == instrument.instrumentId();
     }
 }

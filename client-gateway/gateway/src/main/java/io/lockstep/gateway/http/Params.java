@@ -38,6 +38,7 @@ public final class Params
         private final List<String> values;
         private final boolean isList;
         private boolean read;
+        private boolean isAlsoInBody;
 
         private Param(final String name, final List<String> values, final boolean isList)
         {
@@ -104,8 +105,9 @@ public final class Params
         final Param same = find(name);
         if (null != same)
         {
-            if (params.indexOf(same) < queryCount)
+            if (params.indexOf(same) < queryCount && !same.isAlsoInBody)
             {
+                same.isAlsoInBody = true;
                 return;
             }
             throw ApiErrors.repeated(name);

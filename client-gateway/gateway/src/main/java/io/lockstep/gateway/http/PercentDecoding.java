@@ -16,7 +16,7 @@ final class PercentDecoding
 
     static String decode(final String raw)
     {
-        if (raw.indexOf('%') < 0 && raw.indexOf('+') < 0)
+        if (isPlain(raw))
         {
             return raw;
         }
@@ -52,6 +52,20 @@ final class PercentDecoding
         {
             throw malformedEncoding();
         }
+    }
+
+    /** Bytes beyond ASCII are UTF-8 whether they are escaped or not. */
+    private static boolean isPlain(final String raw)
+    {
+        for (int i = 0; i < raw.length(); i++)
+        {
+            final char c = raw.charAt(i);
+            if ('%' == c || '+' == c || c > Byte.MAX_VALUE)
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static RuntimeException malformedEncoding()

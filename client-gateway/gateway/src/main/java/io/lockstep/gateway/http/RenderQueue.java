@@ -6,6 +6,7 @@ import io.lockstep.gateway.cluster.Requester.Lane;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Renders long answers on a thread of its own, because orders wait for the cluster agent and for the event loops.
- * Clients take turns, and the rows that wait are bounded. Any thread.
+ * Clients take turns, and the rows of unfinished answers are bounded. Any thread.
  */
 final class RenderQueue
 {
@@ -25,19 +26,10 @@ final class RenderQueue
     static final int MAX_CLIENT_ROWS = 100_000;
     static final int MAX_ROWS = 300_000;
 
-    private final Map<Requester, Backlog> backlogs = new LinkedHashMap<>();
+    private final Map<Requester, Queue<Runnable>> renderers = new LinkedHashMap<>();
+    private final Map<Requester, Long> rowsByClient = new HashMap<>();
     private final Executor executor;
     private long rows;
-
-    private record Task(int rows, Runnable renderer)
-    {
-    }
-
-    private static final class Backlog
-    {
-        private final Queue<Task> tasks = new ArrayDeque<>();
-        private long rows;
-    }
 
     /** Its thread ends when it is idle, so there is nothing to close. */
     RenderQueue()
@@ -52,41 +44,41 @@ final class RenderQueue
     }
 
     /** A query beyond the bounds is rejected. The answer to a command never is, for the command has been applied. */
-    void execute(final Requester requester, final int rowCount, final Runnable renderer)
+    synchronized void reserve(final Requester requester, final int rowCount)
     {
-        if (rowCount <= MAX_INLINE_ROWS)
-        {
-            renderer.run();
-            return;
-        }
-        add(requester, new Task(rowCount, renderer));
-        executor.execute(() -> next().renderer().run());
-    }
-
-    private synchronized void add(final Requester requester, final Task task)
-    {
-        final Backlog known = backlogs.get(requester);
-        if (Lane.QUERY == requester.lane() && (rows >= MAX_ROWS || null != known && known.rows >= MAX_CLIENT_ROWS))
+        if (Lane.QUERY == requester.lane() &&
+            (rows >= MAX_ROWS || rowsByClient.getOrDefault(requester, 0L) >= MAX_CLIENT_ROWS))
         {
             throw ApiErrors.busy("too many long answers are waiting to be written");
         }
-        final Backlog backlog = backlogs.computeIfAbsent(requester, (key) -> new Backlog());
-        backlog.tasks.add(task);
-        backlog.rows += task.rows();
-        rows += task.rows();
+        rows += rowCount;
+        rowsByClient.merge(requester, (long)rowCount, Long::sum);
     }
 
-    private synchronized Task next()
+    synchronized void release(final Requester requester, final int rowCount)
     {
-        final Requester first = backlogs.keySet().iterator().next();
-        final Backlog backlog = backlogs.remove(first);
-        final Task task = backlog.tasks.remove();
-        backlog.rows -= task.rows();
-        rows -= task.rows();
-        if (!backlog.tasks.isEmpty())
+        rows -= rowCount;
+        rowsByClient.computeIfPresent(requester, (key, known) -> known == rowCount ? null : known - rowCount);
+    }
+
+    void execute(final Requester requester, final Runnable renderer)
+    {
+        synchronized (this)
         {
-            backlogs.put(first, backlog);
+            renderers.computeIfAbsent(requester, (key) -> new ArrayDeque<>()).add(renderer);
         }
-        return task;
+        executor.execute(() -> next().run());
+    }
+
+    private synchronized Runnable next()
+    {
+        final Requester first = renderers.keySet().iterator().next();
+        final Queue<Runnable> backlog = renderers.remove(first);
+        final Runnable renderer = backlog.remove();
+        if (!backlog.isEmpty())
+        {
+            renderers.put(first, backlog);
+        }
+        return renderer;
     }
 }

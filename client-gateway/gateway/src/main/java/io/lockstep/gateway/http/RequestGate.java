@@ -8,6 +8,7 @@ import io.lockstep.gateway.json.JsonFields;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.limits.AddressLimits;
 import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.limits.ReadTimeLimits;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.security.AddressList;
 import io.lockstep.gateway.security.ApiKey;
@@ -44,6 +45,7 @@ public final class RequestGate
     private final BooleanSupplier isBusy;
     private final RequestCounts counts = new RequestCounts();
     private final RenderQueue renderQueue = new RenderQueue();
+    private final ReadTimeLimits readTimeLimits = new ReadTimeLimits();
     private final UnsentAnswers unsentAnswers = new UnsentAnswers(UnsentAnswers.MAX_BYTES);
 
     /**
@@ -217,7 +219,7 @@ public final class RequestGate
     {
         meter.weigh(call, call.address());
         final long clientId = null == call.key() ? -AddressLimits.keyOf(call.address()) : call.accountId();
-        call.admitted(new Requester(route.lane(), clientId), renderQueue);
+        call.admitted(new Requester(route.lane(), clientId), renderQueue, readTimeLimits);
         call.whenSized((bytes) -> meter.chargeAnswer(call, bytes));
         route.handler().handle(call);
     }

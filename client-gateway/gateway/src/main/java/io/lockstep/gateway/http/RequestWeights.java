@@ -18,8 +18,8 @@ final class RequestWeights
             symbols(params) > 20 ? 40 : 2);
         WEIGHTS.put(api + "ticker/price", (params) -> params.has("symbol") ? 2 : 4);
         WEIGHTS.put(api + "ticker/bookTicker", (params) -> params.has("symbol") ? 2 : 4);
-        WEIGHTS.put(api + "ticker/tradingDay", (params) -> Math.min(4 * symbols(params), MAX_OF_SYMBOLS));
-        WEIGHTS.put(api + "ticker", (params) -> Math.min(4 * symbols(params), MAX_OF_SYMBOLS));
+        WEIGHTS.put(api + "ticker/tradingDay", (params) -> ofWindows(symbols(params)));
+        WEIGHTS.put(api + "ticker", (params) -> ofWindows(symbols(params)));
         WEIGHTS.put(api + "openOrders", (params) -> params.has("symbol") ? 6 : 80);
         WEIGHTS.put(api + "myTrades", (params) -> params.has("orderId") ? 5 : 20);
         WEIGHTS.put("POST /api/v3/batchOrders", (params) ->
@@ -68,6 +68,12 @@ final class RequestWeights
             return "1000".equals(limit) ? 50 : 250;
         }
         return limit.compareTo("500") > 0 ? 50 : 25;
+    }
+
+    /** The dialect takes 100 symbols at most. Longer lists go on at the price that a symbol has there. */
+    private static int ofWindows(final int symbols)
+    {
+        return Math.max(Math.min(4 * symbols, MAX_OF_SYMBOLS), 2 * symbols);
     }
 
     private static boolean isNamed(final Params params)

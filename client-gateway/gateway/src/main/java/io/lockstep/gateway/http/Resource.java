@@ -199,7 +199,7 @@ abstract class Resource
     {
         readThenOr(call, reader, () ->
         {
-            throw ApiErrors.busy("the read model is behind");
+            throw ApiErrors.busy("the read model is behind, or too many queries are in flight");
         });
     }
 
@@ -214,7 +214,7 @@ abstract class Resource
             @Override
             public void onModel(final ReadModel model)
             {
-                call.run(() -> reader.accept(model));
+                call.runRead(() -> reader.accept(model));
             }
 
             @Override

@@ -6,12 +6,14 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.CandleInterval;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeSummary;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -21,6 +23,7 @@ import java.util.regex.Pattern;
 final class TickerResource extends Resource
 {
     private static final int AVERAGE_MINUTES = 5;
+    private static final int SLICE_ROWS = 32;
     private static final Pattern WINDOW = Pattern.compile("([1-9]|[1-5][0-9])m|([1-9]|1[0-9]|2[0-3])h|[1-7]d");
 
     private final LongSupplier epochMicros;
@@ -52,21 +55,46 @@ final class TickerResource extends Resource
     {
         final InstrumentSelection selection = InstrumentSelection.of(call.params(), this::instrumentOf);
         call.params().requireAllRead();
-        read(call, (model) ->
+        call.reserve(selection.size(referenceData()));
+        readThen(call, (model) ->
         {
-            final JsonText json = new JsonText();
-            if (!selection.isOne())
+            final List<Instrument> instruments = selection.in(model.referenceData());
+            if (selection.isOne())
             {
-                json.beginArray();
+                call.replyJson(row(ticker, instruments.get(0), model));
             }
-            for (final Instrument instrument : selection.in(model.referenceData()))
+            else
             {
-                json.beginObject().field("symbol", instrument.compactSymbol());
-                ticker.write(json, instrument, model.book(instrument.instrumentId()));
-                json.endObject();
+                readSlice(call, ticker, instruments, new ArrayList<>(), model);
             }
-            return selection.isOne() ? json : json.endArray();
         });
+    }
+
+    /** A long list takes several reads, so that orders pass between them. Each row is of one moment. */
+    private void readSlice(
+        final HttpCall call,
+        final Ticker ticker,
+        final List<Instrument> instruments,
+        final List<String> rows,
+        final ReadModel model)
+    {
+        final int end = Math.min(instruments.size(), rows.size() + SLICE_ROWS);
+        instruments.subList(rows.size(), end).forEach((instrument) -> rows.add(row(ticker, instrument, model)));
+        if (end == instruments.size())
+        {
+            call.replyList(rows, JsonText::json);
+        }
+        else
+        {
+            readThen(call, (later) -> readSlice(call, ticker, instruments, rows, later));
+        }
+    }
+
+    private static String row(final Ticker ticker, final Instrument instrument, final ReadModel model)
+    {
+        final JsonText json = new JsonText().beginObject().field("symbol", instrument.compactSymbol());
+        ticker.write(json, instrument, model.book(instrument.instrumentId()));
+        return json.endObject().toString();
     }
 
     private static void lastPrice(final JsonText json, final Instrument instrument, final BookView book)

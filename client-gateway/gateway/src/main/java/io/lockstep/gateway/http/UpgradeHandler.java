@@ -38,9 +38,13 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
                     request.release();
                     // It never rests: whoever took it decides when it ends.
                     connections.beginAnswer(context.channel());
-                    context.pipeline().remove(IdleStateHandler.class);
-                    context.pipeline().remove(RequestHandler.class);
-                    context.pipeline().remove(this);
+                    // Bytes behind the handshake may have closed the connection already.
+                    if (context.channel().isActive())
+                    {
+                        context.pipeline().remove(IdleStateHandler.class);
+                        context.pipeline().remove(RequestHandler.class);
+                        context.pipeline().remove(this);
+                    }
                     return;
                 }
                 case REFUSED ->

@@ -15,6 +15,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -157,20 +160,26 @@ final class WalletHistoryResource extends Resource
         final long lastDay = Math.min(yesterday, times.endNs() / DAY_NS - (isEndOfDay(times.endNs()) ? 0 : 1));
         final long firstDay = Math.max(yesterday - MAX_DAYS + 1, Math.max(
             lastDay - limit + 1, times.hasStart() ? times.startNs() / DAY_NS : 0));
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
             final AccountView account = accountOf(model, call);
-            final JsonText json = new JsonText().beginObject()
-                .field("code", 200).field("msg", "").beginArray("snapshotVos");
+            final ReferenceData data = model.referenceData();
+            final Map<Long, List<BalanceView>> days = new TreeMap<>();
             for (long day = firstDay; day <= lastDay; day++)
             {
                 final Collection<BalanceView> balances = account.money().atEndOf(day, account);
                 if (null != balances)
                 {
-                    snapshot(json, call.time((day + 1) * DAY_NS - 1), balances, model.referenceData());
+                    days.put(day, List.copyOf(balances));
                 }
             }
-            return json.endArray().endObject();
+            call.render(days.values().stream().mapToInt(List::size).sum(), () ->
+            {
+                final JsonText json = new JsonText().beginObject()
+                    .field("code", 200).field("msg", "").beginArray("snapshotVos");
+                days.forEach((day, balances) -> snapshot(json, call.time((day + 1) * DAY_NS - 1), balances, data));
+                call.reply(json.endArray().endObject());
+            });
         });
     }
 

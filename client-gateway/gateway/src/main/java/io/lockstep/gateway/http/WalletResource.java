@@ -13,8 +13,10 @@ import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -54,14 +56,13 @@ final class WalletResource extends Resource
     private void coins(final HttpCall call)
     {
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
-            final AccountView account = accountOf(model, call);
+            final BalanceSnapshot balances = new BalanceSnapshot(accountOf(model, call));
             final Set<Asset> traded = tradedAssets(model.referenceData());
-            final JsonText json = new JsonText().beginArray();
-            for (final Asset asset : model.referenceData().assets())
+            call.replyList(model.referenceData().assets(), (json, asset) ->
             {
-                final BalanceView balance = account.balance(asset.assetId());
+                final BalanceView balance = balances.of(asset);
                 json.beginObject()
                     .field("coin", asset.code())
                     .field("name", asset.code())
@@ -77,8 +78,7 @@ final class WalletResource extends Resource
                     .field("trading", traded.contains(asset))
                     .beginArray("networkList").endArray()
                     .endObject();
-            }
-            return json.endArray();
+            });
         });
     }
 
@@ -100,19 +100,20 @@ final class WalletResource extends Resource
     {
         final Asset one = call.params().has("asset") ? mandatoryAsset(call, "asset") : null;
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
-            final JsonText json = new JsonText().beginObject();
-            for (final Asset asset : null == one ? model.referenceData().assets() : List.of(one))
+            final Collection<Asset> assets = null == one ? model.referenceData().assets() : List.of(one);
+            call.render(assets.size(), () ->
             {
-                json.name(asset.code()).beginObject()
+                final JsonText json = new JsonText().beginObject();
+                assets.forEach((asset) -> json.name(asset.code()).beginObject()
                     .field("minWithdrawAmount", 1, asset.scale())
                     .field("depositStatus", true)
                     .field("withdrawFee", 0, asset.scale())
                     .field("withdrawStatus", true)
-                    .endObject();
-            }
-            return json.endObject();
+                    .endObject());
+                call.reply(json.endObject());
+            });
         });
     }
 
@@ -121,23 +122,18 @@ final class WalletResource extends Resource
     {
         final Instrument one = optionalInstrument(call);
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
             final AccountView account = accountOf(model, call);
-            final JsonText json = new JsonText().beginArray();
-            for (final Instrument instrument : model.referenceData().instruments())
-            {
-                if (null == one || one.instrumentId() == instrument.instrumentId())
-                {
-                    final FeeRates rates = model.fees(account, instrument);
-                    json.beginObject()
-                        .field("symbol", instrument.compactSymbol())
-                        .field("makerCommission", rates.makerPpm(), PPM_SCALE)
-                        .field("takerCommission", rates.takerPpm(), PPM_SCALE)
-                        .endObject();
-                }
-            }
-            return json.endArray();
+            final ReferenceData data = model.referenceData();
+            final List<Map.Entry<String, FeeRates>> fees =
+                (null == one ? data.instruments() : List.of(data.instrument(one.instrumentId()))).stream()
+                .map((instrument) -> Map.entry(instrument.compactSymbol(), model.fees(account, instrument))).toList();
+            call.replyList(fees, (json, fee) -> json.beginObject()
+                .field("symbol", fee.getKey())
+                .field("makerCommission", fee.getValue().makerPpm(), PPM_SCALE)
+                .field("takerCommission", fee.getValue().takerPpm(), PPM_SCALE)
+                .endObject());
         });
     }
 
@@ -174,12 +170,12 @@ final class WalletResource extends Resource
             throw ApiErrors.invalid("needBtcValuation", "must be false: the gateway does not convert balances");
         }
         call.params().requireAllRead();
-        read(call, (model) ->
+        readThen(call, (model) ->
         {
-            final JsonText json = new JsonText().beginArray();
-            for (final BalanceView balance : accountOf(model, call).balances())
+            final ReferenceData data = model.referenceData();
+            call.replyList(List.copyOf(accountOf(model, call).balances()), (json, balance) ->
             {
-                final Asset asset = model.referenceData().asset(balance.assetId());
+                final Asset asset = data.asset(balance.assetId());
                 final boolean isWanted = null == one || one.assetId() == asset.assetId();
                 if (isWanted && 0 != (balance.available() | balance.held()))
                 {
@@ -193,8 +189,7 @@ final class WalletResource extends Resource
                         .field("btcValuation", "0")
                         .endObject();
                 }
-            }
-            return json.endArray();
+            });
         });
     }
 }

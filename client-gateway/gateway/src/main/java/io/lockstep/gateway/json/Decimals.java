@@ -148,7 +148,7 @@ public final class Decimals
         {
             return token;
         }
-        if (Math.abs(exponent) > MAX_EXPONENT)
+        if (Math.abs((long)exponent) > MAX_EXPONENT)
         {
             return token;
         }

@@ -56,6 +56,11 @@ final class MarketStreams
         book.trades(1).forEach((trade) -> lastAggregateId = trade.tradeId());
     }
 
+    int instrumentId()
+    {
+        return instrument.instrumentId();
+    }
+
     /** Somebody has asked for a stream for the first time. */
     void open(final String kind, final List<Topic> topics)
     {

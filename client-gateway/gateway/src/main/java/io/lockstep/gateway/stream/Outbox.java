@@ -7,7 +7,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Messages that wait to be published together. They are written only for topics that somebody reads. One thread. */
@@ -26,22 +28,42 @@ final class Outbox
         void write(JsonGenerator json, Times times) throws IOException;
     }
 
-    /**
-     * Writes the event of one item.
-     *
-     * @param <T> of the items.
-     */
-    interface ItemEvent<T>
+    /** One message for several events, which are added over several duty cycles. There is none without an event. */
+    final class EventList
     {
-        /**
-         * Write it.
-         *
-         * @param item  to tell of.
-         * @param json  within the event's object.
-         * @param times unit of its times.
-         * @throws IOException never, for nothing is sent here.
-         */
-        void write(T item, JsonGenerator json, Times times) throws IOException;
+        private final Map<Topic, ByteArrayOutputStream> texts = new HashMap<>();
+
+        /** Readers who come later may get a part of the events. */
+        EventList(final List<Topic> topics)
+        {
+            topics.stream().filter(Topic::isWanted).forEach((topic) -> texts.put(topic, new ByteArrayOutputStream()));
+        }
+
+        boolean isWanted()
+        {
+            return !texts.isEmpty();
+        }
+
+        void add(final Event event)
+        {
+            texts.forEach((topic, bytes) ->
+            {
+                bytes.write(0 == bytes.size() ? '[' : ',');
+                write(bytes, topic, event);
+            });
+        }
+
+        void publish()
+        {
+            texts.forEach((topic, bytes) ->
+            {
+                if (0 != bytes.size())
+                {
+                    bytes.write(']');
+                    messages.add(new StreamMessage(topic, bytes.toByteArray()));
+                }
+            });
+        }
     }
 
     /**
@@ -62,6 +84,7 @@ final class Outbox
 
     private final StreamHub hub;
     private List<StreamMessage> messages = new ArrayList<>();
+    private long eventCount;
 
     Outbox(final StreamHub hub)
     {
@@ -76,54 +99,39 @@ final class Outbox
     /** Returns the length of its message in bytes; 0 when no reader wants it. */
     int add(final List<Topic> topics, final Event event)
     {
-        return publish(topics, (json, times) -> writeObject(json, times, event));
-    }
-
-    /** One message for several events; none when there are none. */
-    <T> void addList(final List<Topic> topics, final List<T> items, final ItemEvent<T> event)
-    {
-        if (!items.isEmpty())
-        {
-            publish(topics, (json, times) ->
-            {
-                json.writeStartArray();
-                for (final T item : items)
-                {
-                    writeObject(json, times, (itemJson, itemTimes) -> event.write(item, itemJson, itemTimes));
-                }
-                json.writeEndArray();
-            });
-        }
-    }
-
-    private static void writeObject(final JsonGenerator json, final Times times, final Event event) throws IOException
-    {
-        json.writeStartObject();
-        event.write(json, times);
-        json.writeEndObject();
-    }
-
-    private int publish(final List<Topic> topics, final Event value)
-    {
         int length = 0;
         for (final Topic topic : topics)
         {
             if (topic.isWanted())
             {
                 final ByteArrayOutputStream bytes = new ByteArrayOutputStream(TYPICAL_BYTES);
-                try (JsonGenerator json = FACTORY.createGenerator(bytes))
-                {
-                    value.write(json, new Times(topic.timeUnit()));
-                }
-                catch (final IOException ex)
-                {
-                    throw new UncheckedIOException(ex);
-                }
+                write(bytes, topic, event);
                 messages.add(new StreamMessage(topic, bytes.toByteArray()));
                 length = bytes.size();
             }
         }
         return length;
+    }
+
+    /** Events written so far, as a measure of work. */
+    long eventCount()
+    {
+        return eventCount;
+    }
+
+    private void write(final ByteArrayOutputStream bytes, final Topic topic, final Event event)
+    {
+        eventCount++;
+        try (JsonGenerator json = FACTORY.createGenerator(bytes))
+        {
+            json.writeStartObject();
+            event.write(json, new Times(topic.timeUnit()));
+            json.writeEndObject();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     void clear()

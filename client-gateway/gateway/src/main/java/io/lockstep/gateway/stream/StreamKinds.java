@@ -66,7 +66,7 @@ final class StreamKinds
 
     static String withoutSpeed(final String kind)
     {
-        return kind.endsWith(FAST) || kind.endsWith(SLOW) ? kind.substring(0, kind.indexOf('@')) : kind;
+        return kind.endsWith(FAST) || kind.endsWith(SLOW) ? kind.substring(0, kind.lastIndexOf('@')) : kind;
     }
 
     static String legal()

@@ -44,6 +44,8 @@ public final class StreamPublisher implements ModelObserver
     private final Map<Integer, MarketStreams> markets = new TreeMap<>();
     private final Map<String, MarketStreams> marketsByName = new HashMap<>();
     private final Set<MarketStreams> changed = new LinkedHashSet<>();
+    private final MarketSweep tickSweep;
+    private final MarketSweep secondSweep;
     private ReadModel model;
     private AccountStreams accounts;
     private ReferenceData referenceData;
@@ -64,6 +66,8 @@ public final class StreamPublisher implements ModelObserver
         this.outbox = new Outbox(hub);
         this.queue = new EventQueue(hub, outbox, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
         this.tickers = new TickerStreams(hub, outbox);
+        this.tickSweep = new MarketSweep(markets.values(), outbox);
+        this.secondSweep = new MarketSweep(markets.values(), outbox);
     }
 
     @Override
@@ -164,6 +168,8 @@ public final class StreamPublisher implements ModelObserver
         catch (final RuntimeException ex)
         {
             LOGGER.error("event {} could not be published; all readers have to subscribe again", model.eventSeq(), ex);
+            tickSweep.abandon();
+            secondSweep.abandon();
             accounts.clear();
             queue.clear();
             outbox.clear();
@@ -177,8 +183,9 @@ public final class StreamPublisher implements ModelObserver
         if (nowNs - nextTickNs >= 0)
         {
             nextTickNs = nowNs + TICK_NS;
-            guarded(this::onTick);
+            tickSweep.schedule();
         }
+        guarded(this::sweep);
         guarded(() -> queue.drain(nowNs));
         outbox.send();
     }
@@ -197,12 +204,26 @@ public final class StreamPublisher implements ModelObserver
         }
     }
 
-    private void onTick()
+    private void sweep()
     {
-        ticks = (ticks + 1) % TICKS_PER_SECOND;
-        openStreams();
-        markets.values().forEach((market) -> market.onTick(model.clusterTimeNs(), 0 == ticks));
-        if (0 == ticks)
+        if (tickSweep.tryBegin())
+        {
+            ticks = (ticks + 1) % TICKS_PER_SECOND;
+            openStreams();
+            if (0 == ticks)
+            {
+                secondSweep.schedule();
+            }
+        }
+        if (tickSweep.isRunning())
+        {
+            tickSweep.runSlice((market) -> market.onTick(model.clusterTimeNs(), 0 == ticks));
+        }
+        if (secondSweep.tryBegin())
+        {
+            tickers.beginSecond();
+        }
+        if (secondSweep.isRunning())
         {
             onSecond();
         }
@@ -227,7 +248,14 @@ public final class StreamPublisher implements ModelObserver
         final long nowNs = TimeUnit.MICROSECONDS.toNanos(epochMicros.getAsLong());
         // Trades may be on their way here; what is older than the last event is complete.
         final long completeMs = TimeUnit.NANOSECONDS.toMillis(Math.max(model.clusterTimeNs(), nowNs - DELAY_NS));
-        markets.values().forEach((market) -> market.onSecond(completeMs, nowNs));
-        tickers.onSecond(completeMs, nowNs);
+        final boolean isOver = secondSweep.runSlice((market) ->
+        {
+            market.onSecond(completeMs, nowNs);
+            tickers.onSecond(market.instrumentId(), completeMs, nowNs);
+        });
+        if (isOver)
+        {
+            tickers.endSecond();
+        }
     }
 }

@@ -4,7 +4,9 @@ import io.lockstep.gateway.model.BookView;
 import io.lockstep.projection.Instrument;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Tickers of each market, and of all markets in one message. Only the read model's thread touches it. */
 final class TickerStreams
@@ -13,9 +15,20 @@ final class TickerStreams
     private final Outbox outbox;
     private final List<Kind> kinds = new ArrayList<>();
 
-    /** The tickers of one kind, and the readers of all of them together. */
-    private record Kind(TickerKind kind, List<Topic> ofAllMarkets, List<Ticker> tickers)
+    /** The tickers of one kind by instrument id, and the message of this second for the readers of all of them. */
+    private static final class Kind
     {
+        private final Map<Integer, Ticker> tickers = new HashMap<>();
+        private final TickerKind kind;
+        private final List<Topic> ofAllMarkets;
+        private Outbox.EventList news;
+        private boolean areAllNew;
+
+        private Kind(final TickerKind kind, final List<Topic> ofAllMarkets)
+        {
+            this.kind = kind;
+            this.ofAllMarkets = ofAllMarkets;
+        }
     }
 
     TickerStreams(final StreamHub hub, final Outbox outbox)
@@ -24,7 +37,7 @@ final class TickerStreams
         this.outbox = outbox;
         for (final TickerKind kind : TickerKind.values())
         {
-            kinds.add(new Kind(kind, hub.topics(kind.ofAllMarkets()), new ArrayList<>()));
+            kinds.add(new Kind(kind, hub.topics(kind.ofAllMarkets())));
         }
     }
 
@@ -32,40 +45,51 @@ final class TickerStreams
     {
         for (final Kind of : kinds)
         {
-            of.tickers().add(new Ticker(
-                of.kind(), instrument, book, hub.topics(StreamKinds.nameOf(instrument, of.kind().code()))));
+            of.tickers.put(instrument.instrumentId(), new Ticker(
+                of.kind, instrument, book, hub.topics(StreamKinds.nameOf(instrument, of.kind.code()))));
+        }
+    }
+
+    void beginSecond()
+    {
+        for (final Kind of : kinds)
+        {
+            // First, so that a reader who is new is among those whom the list is written for.
+            of.areAllNew = Topic.takeNewReader(of.ofAllMarkets);
+            of.news = outbox.new EventList(of.ofAllMarkets);
         }
     }
 
     /**
-     * A second has passed.
+     * A second has passed for one market.
      *
-     * @param completeMs before which no more trades will be, milliseconds since the epoch.
-     * @param nowNs      nanoseconds since the epoch.
+     * @param instrumentId of the market.
+     * @param completeMs   before which no more trades will be, milliseconds since the epoch.
+     * @param nowNs        nanoseconds since the epoch.
      */
-    void onSecond(final long completeMs, final long nowNs)
+    void onSecond(final int instrumentId, final long completeMs, final long nowNs)
     {
         for (final Kind of : kinds)
         {
-            final boolean areAllWanted = Outbox.isWanted(of.ofAllMarkets());
-            final boolean areAllNew = Topic.takeNewReader(of.ofAllMarkets());
-            final List<Ticker> news = new ArrayList<>();
-            for (final Ticker ticker : of.tickers())
+            final Ticker ticker = of.tickers.get(instrumentId);
+            if (of.news.isWanted() || Outbox.isWanted(ticker.topics()))
             {
-                if (areAllWanted || Outbox.isWanted(ticker.topics()))
+                final boolean hasChanged = ticker.refresh(completeMs);
+                final Outbox.Event event = (json, times) -> ticker.write(json, times, nowNs);
+                if (Topic.takeNewReader(ticker.topics()) || hasChanged)
                 {
-                    final boolean hasChanged = ticker.refresh(completeMs);
-                    if (Topic.takeNewReader(ticker.topics()) || hasChanged)
-                    {
-                        outbox.add(ticker.topics(), (json, times) -> ticker.write(json, times, nowNs));
-                    }
-                    if (areAllNew || hasChanged)
-                    {
-                        news.add(ticker);
-                    }
+                    outbox.add(ticker.topics(), event);
+                }
+                if (of.areAllNew || hasChanged)
+                {
+                    of.news.add(event);
                 }
             }
-            outbox.addList(of.ofAllMarkets(), news, (ticker, json, times) -> ticker.write(json, times, nowNs));
         }
+    }
+
+    void endSecond()
+    {
+        kinds.forEach((of) -> of.news.publish());
     }
 }

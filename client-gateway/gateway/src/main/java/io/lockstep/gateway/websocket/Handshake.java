@@ -13,6 +13,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -28,6 +31,29 @@ final class Handshake
     private static final String VERSION = "13";
     /** Base64 of 16 bytes. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
+
+    /** Netty's own order installs the frame decoder first, which answers an early frame before the handshake. */
+    private static final class Handshaker extends WebSocketServerHandshaker13
+    {
+        private Handshaker(final WebSocketDecoderConfig decoder)
+        {
+            super(null, null, decoder);
+        }
+
+        private void upgrade(final ChannelHandlerContext context, final FullHttpRequest request)
+        {
+            // Netty throws at a list of protocols, which the RFC allows.
+            request.headers().set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
+            context.write(newHandshakeResponse(request, null)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+            context.pipeline().remove(HttpObjectAggregator.class);
+            context.pipeline().replace(HttpResponseEncoder.class, "wsencoder", newWebSocketEncoder());
+            context.flush();
+            if (context.channel().isActive())
+            {
+                context.pipeline().replace(HttpRequestDecoder.class, "wsdecoder", newWebsocketDecoder());
+            }
+        }
+    }
 
     private Handshake()
     {
@@ -72,8 +98,7 @@ final class Handshake
             .maxFramePayloadLength(maxFrameBytes)
             // The connection itself says goodbye.
             .closeOnProtocolViolation(false).build();
-        new WebSocketServerHandshaker13(null, null, decoder).handshake(context.channel(), request)
-            .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        new Handshaker(decoder).upgrade(context, request);
     }
 
     static void reject(final ChannelHandlerContext context, final ApiException error)

@@ -26,6 +26,8 @@ final class StreamConnection extends Connection
     private static final int INVALID_REQUEST = 2;
     private static final int INVALID_JSON = 3;
     private static final String METHODS = "SUBSCRIBE, UNSUBSCRIBE, LIST_SUBSCRIPTIONS, SET_PROPERTY, GET_PROPERTY";
+    /** A new reader has the present state of a stream written for it. */
+    static final int STREAMS_PER_WEIGHT = 16;
     private static final String COMBINED = "combined";
 
     private final StreamNames names;
@@ -270,6 +272,7 @@ final class StreamConnection extends Connection
             throw new Refusal(INVALID_REQUEST, "Invalid request: too many streams: a connection reads at most " +
                 limits.maxStreams() + ", not " + count);
         }
+        charge(added.size() / STREAMS_PER_WEIGHT);
         added.forEach((name) -> streams.put(name, names.find(name, timeUnit)));
         return streams;
     }

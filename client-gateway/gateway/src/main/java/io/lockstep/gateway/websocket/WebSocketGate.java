@@ -114,6 +114,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
             throw ApiErrors.invalid(
                 "streams", "a connection reads at most " + limits.maxStreams() + ", not " + streams.size());
         }
+        gate.charge(address, streams.size() / StreamConnection.STREAMS_PER_WEIGHT);
         enter(context);
         if (isApi)
         {

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,8 +41,9 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
     });
     public final List<ClusterCommand> commands = new CopyOnWriteArrayList<>();
     public volatile Function<ClusterCommand, Outcome> answer = (command) -> Outcome.of(Outcome.Kind.UNKNOWN, null);
+    final AtomicInteger reads = new AtomicInteger();
     volatile boolean isFull;
-    final Set<Requester.Lane> fullLanes = ConcurrentHashMap.newKeySet();
+    public final Set<Requester.Lane> fullLanes = ConcurrentHashMap.newKeySet();
     volatile boolean isBehind;
     volatile boolean isUpToDate;
     public volatile String notReady;
@@ -99,6 +101,7 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
         {
             return false;
         }
+        reads.incrementAndGet();
         thread.execute(() ->
         {
             if (isBehind)

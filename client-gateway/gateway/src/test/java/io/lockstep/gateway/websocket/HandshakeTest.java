@@ -80,6 +80,15 @@ class HandshakeTest
         assertTrue(answer.startsWith("HTTP/1.1 101 "), answer);
     }
 
+    @Test
+    void shouldAnswerTheHandshakeBeforeAFrameThatDidNotWaitForIt()
+    {
+        final String answer = client.request(handshake("/ws-api/v3") +
+            new String(WireClient.text("{\"id\":7,\"method\":\"ping\"}"), StandardCharsets.ISO_8859_1));
+
+        assertTrue(answer.startsWith("HTTP/1.1 101 ") && answer.contains("{\"id\":7,\"status\":200"), answer);
+    }
+
     @ParameterizedTest
     @CsvSource({"/ws, ff", "/ws-api/v3, c0af", "/ws-api/v3, eda080", "/stream, e282"})
     void shouldCloseAtInvalidUtf8(final String path, final String hex)

@@ -1,0 +1,59 @@
+package io.lockstep.gateway.http;
+
+import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.projection.ReferenceData;
+
+import java.util.List;
+
+/** An account's open orders by id, whole or in pages. An answer is never cut short silently. */
+final class OpenOrdersResource extends Resource
+{
+    /** About 45 MB of JSON. */
+    static final int MAX_ROWS = 100_000;
+
+    OpenOrdersResource(final ClusterPort port)
+    {
+        super(port);
+    }
+
+    void addTo(final Router router)
+    {
+        router.signed("GET", "/api/v3/openOrders", Permission.READ, this::openOrders);
+    }
+
+    static ApiException tooMany(final int count, final String name, final String remedy)
+    {
+        return ApiErrors.badRequest(
+            -1130, "Data sent for a parameter is not valid.",
+            count + " " + name + " are open, and an answer holds " + MAX_ROWS + "; " + remedy);
+    }
+
+    private void openOrders(final HttpCall call)
+    {
+        final Instrument instrument = optionalInstrument(call);
+        final long fromOrderId = call.params().optionalId("fromOrderId", 0);
+        final long limit = call.params().optionalLong("limit", 1, MAX_ROWS, Integer.MAX_VALUE);
+        call.params().requireAllRead();
+        readThen(call, (model) ->
+        {
+            final ReferenceData data = model.referenceData();
+            final List<OrderState> open = accountOf(model, call).openOrders((order) ->
+                order.orderId() >= fromOrderId &&
+                (null == instrument || order.instrumentId() == instrument.instrumentId()));
+            final int rows = (int)Math.min(open.size(), limit);
+            if (rows > MAX_ROWS)
+            {
+                throw tooMany(rows, "orders", "send symbol, or page with limit and fromOrderId");
+            }
+            call.reserve(rows);
+            call.replyList(open.subList(0, rows).stream().map(OrderView::snapshotOf).toList(), (json, order) ->
+                OrderJson.queried(call, json, order, data.instrument(order.instrumentId())));
+        });
+    }
+}

@@ -1,0 +1,72 @@
+package io.lockstep.gateway.stream;
+
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Periodic work for every market, spread over duty cycles, so that orders do not wait for thousands of markets. A sweep
+ * that is due while the last one runs begins when that ends. One thread.
+ */
+final class MarketSweep
+{
+    static final int MAX_SLICE_MARKETS = 64;
+    static final int MAX_SLICE_EVENTS = 32;
+    private static final int MIN_SLICE_MARKETS = 4;
+
+    private final Collection<MarketStreams> markets;
+    private final Outbox outbox;
+    private Iterator<MarketStreams> rest;
+    private boolean isDue;
+
+    MarketSweep(final Collection<MarketStreams> markets, final Outbox outbox)
+    {
+        this.markets = markets;
+        this.outbox = outbox;
+    }
+
+    void schedule()
+    {
+        isDue = true;
+    }
+
+    /** Returns true when a sweep has begun, before its first slice. */
+    boolean tryBegin()
+    {
+        if (!isDue || isRunning())
+        {
+            return false;
+        }
+        isDue = false;
+        rest = List.copyOf(markets).iterator();
+        return true;
+    }
+
+    boolean isRunning()
+    {
+        return null != rest;
+    }
+
+    /** Returns true when this slice has ended the sweep. */
+    boolean runSlice(final Consumer<MarketStreams> work)
+    {
+        final long eventLimit = outbox.eventCount() + MAX_SLICE_EVENTS;
+        for (int done = 0; rest.hasNext(); done++)
+        {
+            if (MAX_SLICE_MARKETS == done || done >= MIN_SLICE_MARKETS && outbox.eventCount() >= eventLimit)
+            {
+                return false;
+            }
+            work.accept(rest.next());
+        }
+        rest = null;
+        return true;
+    }
+
+    /** After a failure, which may have left a message half written. */
+    void abandon()
+    {
+        rest = null;
+    }
+}
