@@ -15,8 +15,9 @@ import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -27,41 +28,60 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * Data that the first release stored. Its log comes to the events that it recorded and to the snapshot that it took,
+ * Data that a release stored. Its log comes to the events that it recorded and to the snapshot that it took,
  * byte for byte, and its snapshot is a state to go on from. Whoever breaks this test breaks every exchange that runs.
  */
 class ReleasedDataTest
 {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
-    private static final int EVENTS = 5_736;
-    private static final long SNAPSHOT_POSITION = 1_964_480;
-    private static final String STATE_HASH = "17896346069155850007";
-
-    /** A week later, when no transfer is remembered any more. */
-    private static final String LATER_STATE_HASH = "10242308882672258860";
-
-    private static ReleasedNode released;
+    private static final List<Release> RELEASES = new ArrayList<>();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ServiceFixture service = new ServiceFixture();
     /** Records of the snapshots that were taken on the way. */
     private final List<UnsafeBuffer> snapshot = new ArrayList<>();
 
+    /** The later hash is that of a week later, when no transfer is remembered any more. */
+    private record Release(
+        String name, ReleasedNode node, int events, long snapshotPosition, String stateHash, String laterStateHash)
+    {
+        @Override
+        public String toString()
+        {
+            return name;
+        }
+    }
+
     @BeforeAll
     static void unpack(@TempDir final Path dir) throws IOException, InterruptedException
     {
-        released = ReleasedNode.unpack(dir);
-        assertEquals(EVENTS, released.events().size());
+        RELEASES.add(new Release("2e72cd1", ReleasedNode.of(ReleasedNode.unpack("node.tar.gz", dir), 2),
+            5_736, 1_964_480, "17896346069155850007", "10242308882672258860"));
+
+        // Each node took its snapshot at another position.
+        final Path data = ReleasedNode.unpack("089c10d9/instance.tar.gz", dir).resolve("run").resolve("data");
+        final long[] snapshotPositions = {519_968, 394_912, 457_504};
+        for (int node = 0; node < snapshotPositions.length; node++)
+        {
+            RELEASES.add(new Release("089c10d9, node " + node, ReleasedNode.of(data.resolve("node" + node), 3),
+                739, snapshotPositions[node], "10956168423200873618", "10115280133070724788"));
+        }
     }
 
-    @Test
-    void shouldReplayTheLogToTheSameEventsAndTheSameSnapshot()
+    static List<Release> releases()
+    {
+        return RELEASES;
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldReplayTheLogToTheSameEventsAndTheSameSnapshot(final Release release)
     {
         service.startEmpty();
-        replayFrom(0);
-        assertRecorded(0);
+        replayFrom(release, 0);
+        assertRecorded(release, 0);
 
-        final List<UnsafeBuffer> expected = released.snapshot().stream().map(ReleasedNode.Frame::message)
+        final List<UnsafeBuffer> expected = release.node().snapshot().stream().map(ReleasedNode.Frame::message)
             .filter(message -> SnapshotBeginDecoder.SCHEMA_ID == header.wrap(message, 0).schemaId()).toList();
         assertEquals(expected.size(), snapshot.size());
         for (int i = 0; i < expected.size(); i++)
@@ -70,14 +90,15 @@ class ReleasedDataTest
         }
 
         service.ingress.onTimer(Long.MAX_VALUE, service.core.nowNs() + ExchangeLimits.TRANSFER_MEMORY_NS + 1);
-        assertEquals(LATER_STATE_HASH, Long.toUnsignedString(service.core.stateHash()));
+        assertEquals(release.laterStateHash(), Long.toUnsignedString(service.core.stateHash()));
     }
 
-    @Test
-    void shouldGoOnFromTheSnapshot()
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldGoOnFromTheSnapshot(final Release release)
     {
         final SnapshotLoader loader = new SnapshotLoader(service.core, service.events, service.verdicts);
-        for (final ReleasedNode.Frame frame : released.snapshot())
+        for (final ReleasedNode.Frame frame : release.node().snapshot())
         {
             final UnsafeBuffer message = frame.message();
             header.wrap(message, 0);
@@ -97,29 +118,34 @@ class ReleasedDataTest
         final int eventsBefore = (int)service.events.eventSeq();
         service.channel.position = service.events.eventPosition();
         service.events.start(service.channel, RecordedTail.emptyAt(service.events.eventPosition()));
-        replayFrom(SNAPSHOT_POSITION);
-        assertRecorded(eventsBefore);
+        replayFrom(release, release.snapshotPosition());
+        assertRecorded(release, eventsBefore);
     }
 
-    private void assertRecorded(final int eventsBefore)
+    private void assertRecorded(final Release release, final int eventsBefore)
     {
-        assertEquals(EVENTS - eventsBefore, service.channel.frames.size());
+        assertEquals(release.events(), release.node().events().size());
+        assertEquals(release.events() - eventsBefore, service.channel.frames.size());
         for (int i = 0; i < service.channel.frames.size(); i++)
         {
             assertEquals(
-                released.events().get(eventsBefore + i).message(), new UnsafeBuffer(service.channel.event(i)),
+                release.node().events().get(eventsBefore + i).message(), new UnsafeBuffer(service.channel.event(i)),
                 "event " + (eventsBefore + i + 1));
         }
-        assertEquals(STATE_HASH, Long.toUnsignedString(service.core.stateHash()));
+        assertEquals(release.stateHash(), Long.toUnsignedString(service.core.stateHash()));
     }
 
-    private void replayFrom(final long position)
+    private void replayFrom(final Release release, final long position)
     {
-        for (final ReleasedNode.Frame frame : released.log())
+        for (final ReleasedNode.Frame frame : release.node().log())
         {
             if (frame.position() > position)
             {
                 apply(frame.message(), frame.position());
+                if (frame.position() == release.snapshotPosition())
+                {
+                    takeSnapshot();
+                }
             }
         }
     }
@@ -169,8 +195,6 @@ class ReleasedDataTest
                 break;
 
             case ClusterActionRequestDecoder.TEMPLATE_ID:
-                assertEquals(SNAPSHOT_POSITION, logPosition);
-                takeSnapshot();
                 break;
 
             default:

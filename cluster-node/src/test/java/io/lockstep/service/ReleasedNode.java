@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a node of the first release left on its disk: the recordings of its archive.
+ * What a node of a release left on its disk: the recordings of its archive.
  *
  * @param events   that it recorded.
  * @param log      of the cluster.
@@ -22,7 +22,7 @@ import java.util.List;
  */
 record ReleasedNode(List<Frame> events, List<Frame> log, List<Frame> snapshot)
 {
-    private static final Path RESOURCE = Path.of("src", "test", "resources", "released", "node.tar.gz");
+    private static final Path RESOURCES = Path.of("src", "test", "resources", "released");
 
     /**
      * One message of a recording.
@@ -34,10 +34,10 @@ record ReleasedNode(List<Frame> events, List<Frame> log, List<Frame> snapshot)
     {
     }
 
-    /** Unpacks the node's data into a folder that is empty, and reads it. */
-    static ReleasedNode unpack(final Path dir) throws IOException, InterruptedException
+    /** Unpacks an archive of the released data into a folder. */
+    static Path unpack(final String name, final Path dir) throws IOException, InterruptedException
     {
-        final Path data = Path.of(System.getProperty("basedir", "")).resolve(RESOURCE);
+        final Path data = Path.of(System.getProperty("basedir", "")).resolve(RESOURCES).resolve(name);
         // The recordings have holes, which Java's own archives do not know.
         final int exitCode = new ProcessBuilder("tar", "-xzf", data.toAbsolutePath().toString())
             .directory(dir.toFile()).inheritIO().start().waitFor();
@@ -45,9 +45,14 @@ record ReleasedNode(List<Frame> events, List<Frame> log, List<Frame> snapshot)
         {
             throw new IOException("tar ended with " + exitCode + ": " + data);
         }
-        final Path archive = dir.resolve("archive");
-        return new ReleasedNode(
-            read(archive.resolve("0-0.rec")), read(archive.resolve("1-0.rec")), read(archive.resolve("2-0.rec")));
+        return dir;
+    }
+
+    static ReleasedNode of(final Path dataDir, final int snapshotRecordingId) throws IOException
+    {
+        final Path archive = dataDir.resolve("archive");
+        return new ReleasedNode(read(archive.resolve("0-0.rec")), read(archive.resolve("1-0.rec")),
+            read(archive.resolve(snapshotRecordingId + "-0.rec")));
     }
 
     private static List<Frame> read(final Path recording) throws IOException

@@ -64,6 +64,8 @@ class MarketMakerTest
         final String order = signed(
             alice, "POST", "/api/v3/order", "symbol=BTCUSDT&side=BUY&type=MARKET&quantity=2.5");
         assertEquals(List.of("FILLED"), values(order, "status"), order);
+        assertEquals(List.of("BINANCE"), values(
+            signed(TestMarket.ADMIN, "GET", "/api/v1/admin/api-keys", "accountId=1001"), "clientOrderIdRule"));
         awaitTrades(20);
         assertEquals(200, statusCode(market.maker().port(), "/readyz"));
         assertTrue(values(get(market.maker().port(), "/status"), "lastRefusal").size() == 1);

@@ -19,7 +19,7 @@ import java.util.Properties;
 final class TestMarket implements AutoCloseable
 {
     private static final long CHAIN_ID = 42;
-    private static final ApiKey ADMIN = new ApiKey("admin", "admin-secret-0123456789");
+    static final ApiKey ADMIN = new ApiKey("admin", "admin-secret-0123456789");
 
     private final Path dir;
     private final TestCluster cluster = TestCluster.launch(1);

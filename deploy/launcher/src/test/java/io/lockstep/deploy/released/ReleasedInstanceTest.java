@@ -1,30 +1,22 @@
 package io.lockstep.deploy.released;
 
+import static io.lockstep.deploy.released.ReleasedFiles.NODES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aeron.cluster.RecordingLog;
 import io.lockstep.deploy.cluster.BlockingClient;
-import io.lockstep.deploy.cluster.SbeGenesis;
 import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.InstanceSettings;
-import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
-import io.lockstep.deploy.process.JavaHomes;
-import io.lockstep.deploy.process.Progress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,8 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ReleasedInstanceTest
 {
-    private static final Path RELEASED = Path.of("..", "..", "cluster-node", "src", "test", "resources", "released");
-    private static final Set<String> NODES = Set.of("node0", "node1", "node2");
     /** As the data was left, and as it is when no transfer is remembered any more, a week later. */
     private static final Set<String> STATE_HASHES = Set.of("17896346069155850007", "10242308882672258860");
     private static final long TIMEOUT_MS = 120_000;
@@ -59,38 +49,13 @@ class ReleasedInstanceTest
     void unpack() throws IOException
     {
         instance = new Instance(dir.resolve("run"));
-        unpack("stores.tar.gz", instance.dir());
+        ReleasedFiles.unpack("stores.tar.gz", instance.dir());
         for (final String node : NODES)
         {
             // All three recorded the same, so one of them is kept.
-            unpack("node.tar.gz", instance.data(node));
+            ReleasedFiles.unpack("node.tar.gz", instance.data(node));
         }
-        final InstanceSettings released = instance.settings();
-        instance.save(new InstanceSettings(
-            Ports.pickFree(), InstanceSettings.Profile.FAST, released.chainId(), released.kafkaClusterId(),
-            OptionalLong.empty()));
-        exchange = new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
-    }
-
-    private static boolean hasJavaForCassandra()
-    {
-        try
-        {
-            JavaHomes.cassandra(System.getenv());
-            return true;
-        }
-        catch (final CommandFailure ex)
-        {
-            return false;
-        }
-    }
-
-    private static void unpack(final String name, final Path to) throws IOException
-    {
-        Files.createDirectories(to);
-        final String archive = RELEASED.resolve(name).toAbsolutePath().normalize().toString();
-        assertEquals(0, Foreground.run(
-            "tar", new ProcessBuilder("tar", "-xzf", archive, "-C", to.toString()).inheritIO(), TIMEOUT_MS));
+        exchange = ReleasedFiles.onFreePorts(instance);
     }
 
     @AfterEach
@@ -110,13 +75,7 @@ class ReleasedInstanceTest
         assertStateHash();
         assertTrue(exchange.down(), "a process had to be killed");
 
-        for (final String node : NODES)
-        {
-            try (RecordingLog log = new RecordingLog(instance.data(node).resolve("cluster").toFile(), false))
-            {
-                assertTrue(log.invalidateLatestSnapshot(), "a snapshot was there");
-            }
-        }
+        ReleasedFiles.invalidateSnapshots(instance);
         // A node stops when an event is not the one that it recorded.
         exchange.up(NODES);
         assertStateHash();
@@ -128,12 +87,7 @@ class ReleasedInstanceTest
     @Timeout(600)
     void shouldFindTheStoresEqualToTheNodes()
     {
-        assumeTrue(hasJavaForCassandra(), "no Java 17, on which alone Cassandra runs");
-        // One after the other: each has the time that the launcher gives to all.
-        exchange.up(Set.of(Instance.CASSANDRA));
-        exchange.up(Set.of(Instance.KAFKA));
-        exchange.up(NODES);
-        exchange.up(Set.of(Instance.BRIDGE));
+        ReleasedFiles.startWithStores(exchange);
         assertEquals(0, Foreground.run("verify", new ProcessBuilder(
             new ExchangeParts(SourceTree.find(), instance).verifyCommand()).inheritIO(), TIMEOUT_MS));
     }

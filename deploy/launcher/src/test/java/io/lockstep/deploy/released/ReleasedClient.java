@@ -1,0 +1,126 @@
+package io.lockstep.deploy.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lockstep.deploy.demo.HttpApi;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.process.CommandFailure;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.concurrent.locks.LockSupport;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** An HTTP client as it was written for release 089c10d9: it signs the query alone, on every route. */
+final class ReleasedClient
+{
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
+    private static final long NOT_NOW = -1001;
+
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Instance instance;
+    private final int gatewayPort;
+
+    ReleasedClient(final Instance instance)
+    {
+        this.instance = instance;
+        gatewayPort = instance.settings().ports().gateway();
+    }
+
+    Object get(final String who, final String path, final String query) throws Exception
+    {
+        return ask(who, "GET", path, query).body();
+    }
+
+    Object post(final String who, final String path, final String query) throws Exception
+    {
+        return ask(who, "POST", path, query).body();
+    }
+
+    Object nodeStatus(final int node) throws Exception
+    {
+        return send(HttpRequest.newBuilder(uri(instance.settings().ports().nodeHttp(node), "/status"))).body();
+    }
+
+    /** Asks again while the gateway or its store catches up. {@code who} names a key file; null sends no key. */
+    HttpApi.Reply ask(final String who, final String method, final String path, final String query) throws Exception
+    {
+        final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        while (true)
+        {
+            final HttpApi.Reply reply = send(request(who, path, query)
+                .method(method, HttpRequest.BodyPublishers.noBody()));
+            if (503 != reply.code() || NOT_NOW != Json.number(reply.json().get("code")))
+            {
+                return reply;
+            }
+            if (System.nanoTime() - deadlineNs > 0)
+            {
+                throw new CommandFailure(path + " is not served: " + reply);
+            }
+            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        }
+    }
+
+    private HttpRequest.Builder request(final String who, final String path, final String query) throws Exception
+    {
+        if (null == who)
+        {
+            return HttpRequest.newBuilder(uri(gatewayPort, path + '?' + query));
+        }
+        final HttpApi.Key key = HttpApi.Key.read(
+            Character.isDigit(who.charAt(0)) ? fixture(who + ".key") : instance.apiKeyFile(who));
+        final String timed =
+            query + (query.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        return HttpRequest.newBuilder(uri(gatewayPort, path + '?' + timed + "&signature=" + sign(key.secret(), timed)))
+            .header("X-MBX-APIKEY", key.name());
+    }
+
+    private HttpApi.Reply send(final HttpRequest.Builder request) throws IOException, InterruptedException
+    {
+        final HttpResponse<String> response =
+            http.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+        return new HttpApi.Reply(response.statusCode(), Json.parse(response.body()));
+    }
+
+    /** In place of its secret, an Ed25519 key names the file of its private key. */
+    private String sign(final String secret, final String text) throws GeneralSecurityException, IOException
+    {
+        if (!secret.endsWith(".pem"))
+        {
+            final Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret.getBytes(UTF_8), "HmacSHA256"));
+            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
+        }
+        final byte[] der = Base64.getMimeDecoder().decode(Files.readString(fixture(secret)).replaceAll("--.*--", ""));
+        final Signature signer = Signature.getInstance("Ed25519");
+        signer.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(der)));
+        signer.update(text.getBytes(UTF_8));
+        return URLEncoder.encode(Base64.getEncoder().encodeToString(signer.sign()), UTF_8);
+    }
+
+    private Path fixture(final String name)
+    {
+        return instance.apiKeysFile().resolveSibling("fixture").resolve(name);
+    }
+
+    private static URI uri(final int port, final String target)
+    {
+        return URI.create("http://127.0.0.1:" + port + target);
+    }
+}
