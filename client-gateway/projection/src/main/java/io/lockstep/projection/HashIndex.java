@@ -5,9 +5,9 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A set of objects that carry their own 64-bit key. It stores one reference for each, by open addressing. The table is
- * sharded, so that growing never rehashes millions of entries at once or needs a second table of full size. Not
- * thread-safe.
+ * A set of objects that carry their own 64-bit key. It stores a reference and a hash for each, by open addressing, so
+ * probing and growing touch no other element. The table is sharded, so that growing never moves millions of entries at
+ * once or needs a second table of full size. Not thread-safe.
  *
  * @param <T> the elements; the key of one must not change while it is in the index.
  */
@@ -15,12 +15,68 @@ public final class HashIndex<T>
 {
     private static final int SHARD_BITS = 10;
     private static final int INITIAL_SLOTS = 4;
-    private static final Object[] EMPTY = new Object[1];
+    private static final Shard EMPTY = new Shard(1);
 
-    private final Object[][] shards = new Object[1 << SHARD_BITS][];
-    private final int[] shardSizes = new int[1 << SHARD_BITS];
+    private final Shard[] shards = new Shard[1 << SHARD_BITS];
     private final ToLongFunction<T> keyOf;
     private int size;
+
+    private static final class Shard
+    {
+        private final Object[] elements;
+        private final int[] hashes;
+        private final int mask;
+        private int size;
+
+        private Shard(final int slots)
+        {
+            elements = new Object[slots];
+            hashes = new int[slots];
+            mask = slots - 1;
+        }
+
+        private void insert(final int hash, final Object element)
+        {
+            int i = hash & mask;
+            while (null != elements[i])
+            {
+                i = (i + 1) & mask;
+            }
+            elements[i] = element;
+            hashes[i] = hash;
+            size++;
+        }
+
+        private Shard doubled()
+        {
+            final Shard larger = new Shard(Math.max(INITIAL_SLOTS, 2 * elements.length));
+            for (int i = 0; i < elements.length; i++)
+            {
+                if (null != elements[i])
+                {
+                    larger.insert(hashes[i], elements[i]);
+                }
+            }
+            return larger;
+        }
+
+        /** Backward-shift deletion: an entry moves into the gap unless its home slot lies behind the gap. */
+        private void removeAt(final int slot)
+        {
+            int gap = slot;
+            for (int i = (gap + 1) & mask; null != elements[i]; i = (i + 1) & mask)
+            {
+                if (((i - hashes[i]) & mask) >= ((i - gap) & mask))
+                {
+                    elements[gap] = elements[i];
+                    hashes[gap] = hashes[i];
+                    gap = i;
+                }
+            }
+            elements[gap] = null;
+            size--;
+        }
+    }
 
     public HashIndex(final ToLongFunction<T> keyOf)
     {
@@ -47,17 +103,17 @@ public final class HashIndex<T>
         return find(key, (element) -> key == keyOf.applyAsLong(element));
     }
 
-    /** The element that a filter accepts, or null. The filter also sees elements with other keys. */
+    /** The element with a key that a filter accepts, or null. The filter may also see elements with other keys. */
+    @SuppressWarnings("unchecked")
     public T find(final long key, final Predicate<T> filter)
     {
         final long hash = mix(key);
-        final Object[] slots = shards[shardOf(hash)];
-        final int mask = slots.length - 1;
-        for (int i = (int)hash & mask; null != slots[i]; i = (i + 1) & mask)
+        final Shard shard = shards[shardOf(hash)];
+        for (int i = (int)hash & shard.mask; null != shard.elements[i]; i = (i + 1) & shard.mask)
         {
-            if (filter.test(cast(slots[i])))
+            if ((int)hash == shard.hashes[i] && filter.test((T)shard.elements[i]))
             {
-                return cast(slots[i]);
+                return (T)shard.elements[i];
             }
         }
         return null;
@@ -66,77 +122,34 @@ public final class HashIndex<T>
     /** Adds an element that is not in the index. */
     public void add(final T element)
     {
-        final long hash = hashOf(element);
-        final int shard = shardOf(hash);
-        if (++shardSizes[shard] * 8L > shards[shard].length * 5L)
+        final long hash = mix(keyOf.applyAsLong(element));
+        final int index = shardOf(hash);
+        if ((shards[index].size + 1L) * 4 > shards[index].elements.length * 3L)
         {
-            final Object[] larger = new Object[Math.max(INITIAL_SLOTS, 2 * shards[shard].length)];
-            for (final Object known : shards[shard])
-            {
-                if (null != known)
-                {
-                    insert(larger, hashOf(known), known);
-                }
-            }
-            shards[shard] = larger;
+            shards[index] = shards[index].doubled();
         }
-        insert(shards[shard], hash, element);
+        shards[index].insert((int)hash, element);
         size++;
     }
 
     /** Removes this very object, if it is in the index. */
     public void remove(final T element)
     {
-        final long hash = hashOf(element);
-        final Object[] slots = shards[shardOf(hash)];
-        final int mask = slots.length - 1;
-        int gap = (int)hash & mask;
-        while (element != slots[gap])
+        final long hash = mix(keyOf.applyAsLong(element));
+        final Shard shard = shards[shardOf(hash)];
+        for (int i = (int)hash & shard.mask; null != shard.elements[i]; i = (i + 1) & shard.mask)
         {
-            if (null == slots[gap])
+            if (element == shard.elements[i])
             {
+                shard.removeAt(i);
+                size--;
                 return;
             }
-            gap = (gap + 1) & mask;
         }
-        // Backward-shift deletion: an entry moves into the gap unless its home slot lies behind the gap.
-        for (int i = (gap + 1) & mask; null != slots[i]; i = (i + 1) & mask)
-        {
-            if (((i - (int)hashOf(slots[i])) & mask) >= ((i - gap) & mask))
-            {
-                slots[gap] = slots[i];
-                gap = i;
-            }
-        }
-        slots[gap] = null;
-        shardSizes[shardOf(hash)]--;
-        size--;
-    }
-
-    private static void insert(final Object[] slots, final long hash, final Object element)
-    {
-        final int mask = slots.length - 1;
-        int i = (int)hash & mask;
-        while (null != slots[i])
-        {
-            i = (i + 1) & mask;
-        }
-        slots[i] = element;
     }
 
     private static int shardOf(final long hash)
     {
         return (int)(hash >>> (Long.SIZE - SHARD_BITS));
-    }
-
-    private long hashOf(final Object element)
-    {
-        return mix(keyOf.applyAsLong(cast(element)));
-    }
-
-    @SuppressWarnings("unchecked")
-    private T cast(final Object element)
-    {
-        return (T)element;
     }
 }

@@ -9,6 +9,8 @@ import java.util.List;
  */
 final class CandlePool
 {
+    private static final int EVICTED_PART = 256;
+
     private final int maxCandles;
     private final List<CandleSeries> all = new ArrayList<>();
     private int count;
@@ -41,22 +43,24 @@ final class CandlePool
             }
             else if (count > maxCandles)
             {
-                count -= longest().dropOldest();
+                evictFromLongest();
             }
         }
     }
 
-    private CandleSeries longest()
+    /** With thousands of markets one series frees a single candle, which would not pay for the scan. */
+    private void evictFromLongest()
     {
-        CandleSeries longest = all.get(0);
+        final int longest = all.stream().mapToInt(CandleSeries::size).max().orElseThrow();
+        int evicted = 0;
         for (final CandleSeries series : all)
         {
-            if (series.size() > longest.size())
+            if (longest == series.size() && evicted <= maxCandles / EVICTED_PART)
             {
-                longest = series;
+                evicted += series.dropOldest();
             }
         }
-        return longest;
+        count -= evicted;
     }
 
     void image(final ModelImage image, final CandleSeries series)

@@ -7,8 +7,8 @@ package io.lockstep.gateway.model;
  */
 public final class HeapEstimate
 {
-    static final long OPEN_ORDER_BYTES = 210;
-    static final long CLOSED_ORDER_BYTES = 240;
+    static final long OPEN_ORDER_BYTES = 220;
+    static final long CLOSED_ORDER_BYTES = 245;
     static final long ORDER_LIST_BYTES = 500;
     static final long ACCOUNT_BYTES = 200;
     static final long BALANCE_BYTES = 32;
