@@ -9,6 +9,10 @@ import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler.Cli
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -24,6 +28,7 @@ final class SweepFlood implements AutoCloseable
 
     private static final int INSTRUMENT_ID = LoadInstrument.INSTRUMENT_ID + 1;
     private static final String SYMBOL = "SWEEP";
+    private static final int BATCH_ORDERS = 20;
     private static final int FUNDED_ORDERS = 10_000_000;
     private static final long CONNECT_TIMEOUT_S = 10;
 
@@ -54,10 +59,20 @@ final class SweepFlood implements AutoCloseable
     /** Fill the book now, so that a run begins with its first sweep. */
     void fillBook(final BooleanSupplier isRunning)
     {
-        for (; resting < icebergs && isRunning.getAsBoolean(); resting++)
+        final String iceberg = "{\"" + (order("SELL", 1) + "&icebergQty=" +
+            GatewaySetup.decimal(LoadInstrument.QUANTITY / ICEBERG_PARTS, LoadInstrument.QUANTITY_SCALE))
+            .replace("=", "\":\"").replace("&", "\",\"") + "\"}";
+        while (resting < icebergs && isRunning.getAsBoolean())
         {
-            accounts.post(maker, "/api/v3/order", order("SELL", 1) + "&icebergQty=" +
-                GatewaySetup.decimal(LoadInstrument.QUANTITY / ICEBERG_PARTS, LoadInstrument.QUANTITY_SCALE));
+            final int count = Math.min(BATCH_ORDERS, icebergs - resting);
+            final String batch = '[' + String.join(",", Collections.nCopies(count, iceberg)) + ']';
+            final Map<String, String> answer = accounts.post(
+                maker, "/api/v3/batchOrders", "batchOrders=" + URLEncoder.encode(batch, StandardCharsets.UTF_8));
+            if (answer.containsKey("code"))
+            {
+                throw new SetupFailure("an iceberg was rejected: " + answer.get("detail"));
+            }
+            resting += count;
         }
     }
 

@@ -44,7 +44,9 @@ public final class RequestGate
     private final LongSupplier epochMicros;
     private final BooleanSupplier isBusy;
     private final RequestCounts counts = new RequestCounts();
-    private final RenderQueue renderQueue = new RenderQueue();
+    private final RenderQueue queryRenderer = new RenderQueue();
+    /** An order with many fills does not wait behind the answers to queries. */
+    private final RenderQueue commandRenderer = new RenderQueue();
     private final ReadTimeLimits readTimeLimits = new ReadTimeLimits();
     private final UnsentAnswers unsentAnswers = new UnsentAnswers(UnsentAnswers.MAX_BYTES);
 
@@ -219,7 +221,9 @@ public final class RequestGate
     {
         meter.weigh(call, call.address());
         final long clientId = null == call.key() ? -AddressLimits.keyOf(call.address()) : call.accountId();
-        call.admitted(new Requester(route.lane(), clientId), renderQueue, readTimeLimits);
+        final Lane lane = route.lane();
+        call.admitted(
+            new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
         call.whenSized((bytes) -> meter.chargeAnswer(call, bytes));
         route.handler().handle(call);
     }
