@@ -62,7 +62,9 @@ final class Clients implements AutoCloseable
         {
             final long accountId = markets.accountId(i);
             final Random own = new Random(random.nextLong());
-            sockets.add(new WebSocketTransport(webSockets, ports.gateway(), accountId, keys.get(accountId), history));
+            // Streams cost more than all requests. Half the accounts have one, under both rules and every clock.
+            sockets.add(new WebSocketTransport(
+                webSockets, ports.gateway(), accountId, keys.get(accountId), history, i % 4 < 2));
             scenarios.add(new Scenarios(new Trader(accountId, binanceAccounts.contains(accountId),
                 Map.of(Way.HTTP, http, Way.WEBSOCKET, sockets.get(i), Way.SBE, sbe, Way.KAFKA, kafka), history, own),
                 markets, i, own));

@@ -20,7 +20,7 @@ final class Scenarios
     private static final long WEALTH = 1_000_000_000;
     private static final int SCARCE_PRICE = 1_000;
     /** Over HTTP each request under way takes a connection. */
-    private static final Map<Way, Integer> PIPELINE_DEPTHS = Map.of(Way.HTTP, 4, Way.WEBSOCKET, 40, Way.SBE, 200);
+    private static final Map<Way, Integer> PIPELINE_DEPTHS = Map.of(Way.HTTP, 4, Way.WEBSOCKET, 40, Way.SBE, 100);
     private static final long HEAL_AFTER_MS = 300;
     private static final List<Kind> ORDER_KINDS = List.of(
         Kind.LIMIT, Kind.LIMIT, Kind.LIMIT, Kind.LIMIT_IOC, Kind.LIMIT_FOK, Kind.LIMIT_GTD, Kind.LIMIT_MAKER,
@@ -180,7 +180,14 @@ final class Scenarios
             case MOVE -> new Action[]{new Action.Move(accountId, market, id, price)};
             default -> new Action[]{cancel};
         };
-        trader.ask(trader.request(kind, target(placed, id), actions));
+        if (Kind.AMEND_AND_RENAME == kind && Trader.clockErrorMs(accountId) < 0)
+        {
+            // After a rename by the gateway's clock, all orders of a slower SBE client are stale until it catches up.
+            trader.prefer(Way.SBE);
+        }
+        final Request change = trader.request(kind, target(placed, id), actions);
+        trader.ask(change);
+        sometimesRepeat(change);
         sometimesRepeat(request);
         if (placed.isSuccess())
         {

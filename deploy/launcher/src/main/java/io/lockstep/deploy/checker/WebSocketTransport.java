@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 
-/** One account's connection to the WebSocket API, which carries its requests and its stream. */
+/** One account's connection to the WebSocket API, which carries its requests and perhaps its stream. */
 final class WebSocketTransport implements Transport
 {
     private record Pending(Request request, AnswerHandler handler)
@@ -30,12 +30,15 @@ final class WebSocketTransport implements Transport
     private final long accountId;
     private final HttpApi.Key key;
     private final History history;
+    private final boolean readsStream;
     private volatile Session session;
     private long lastId = SUBSCRIPTION_ID;
 
     WebSocketTransport(
-        final HttpClient client, final int port, final long accountId, final HttpApi.Key key, final History history)
+        final HttpClient client, final int port, final long accountId, final HttpApi.Key key, final History history,
+        final boolean readsStream)
     {
+        this.readsStream = readsStream;
         this.client = client;
         this.address = URI.create("ws://127.0.0.1:" + port + "/ws-api/v3");
         this.accountId = accountId;
@@ -43,7 +46,7 @@ final class WebSocketTransport implements Transport
         this.history = history;
     }
 
-    /** @return true if there is a connection with a subscription, perhaps a new one. */
+    /** @return true if there is a connection, perhaps a new one. */
     synchronized boolean connect()
     {
         if (null != session && !session.isBroken)
@@ -56,6 +59,10 @@ final class WebSocketTransport implements Transport
         {
             fresh.socket = client.newWebSocketBuilder().buildAsync(address, fresh)
                 .get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            if (!readsStream)
+            {
+                return true;
+            }
             fresh.send(SUBSCRIPTION_ID, new GatewayCall(null, null, "userDataStream.subscribe.signature",
                 new TreeMap<>(Map.of("timestamp", System.currentTimeMillis(), "recvWindow", TIMEOUT_MS))));
             if (fresh.isSubscribed.get(TIMEOUT_MS, TimeUnit.MILLISECONDS))
@@ -96,7 +103,7 @@ final class WebSocketTransport implements Transport
     void finish(final StreamRecording.BalanceUpdate last)
     {
         final Session current = session;
-        Await.until(TIMEOUT_MS, () -> current.isBroken || last.equals(current.lastCompleteUpdate));
+        Await.until(TIMEOUT_MS, () -> !readsStream || current.isBroken || last.equals(current.lastCompleteUpdate));
         current.stream.isUnbroken = !current.isBroken;
         current.end();
     }
