@@ -21,7 +21,8 @@ final class FaultInjector
     static final int LEADER_TIMEOUT_MS = 30_000;
 
     private static final int MIN_HOLD_MS = 1_000;
-    private static final int MAX_EXTENDED_MS = 5_000;
+    /** Aeron ends a node that has stood still for 10 s, so leader and followers take turns in a long hold. */
+    private static final int MAX_PAUSE_MS = 5_000;
     private static final int MAX_TRIES = 5;
 
     private final Instance instance;
@@ -65,25 +66,36 @@ final class FaultInjector
     {
         final int leader = awaitCluster();
         final Object term = nodes.of(leader).get("leadershipTermId");
-        final List<String> paused =
+        final List<String> first =
             nodeIds().filter((node) -> pausesLeader == (node == leader)).mapToObj(Instance::node).toList();
+        final List<String> others =
+            nodeIds().mapToObj(Instance::node).filter((node) -> !first.contains(node)).toList();
         final long heldMs;
         try
         {
-            paused.forEach((node) -> exchange.signal("-STOP", node));
+            signal("-STOP", first);
             clients.onAnswersHeld();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
+            long leftMs = pauseMs;
+            if (leftMs > MAX_PAUSE_MS)
+            {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MAX_PAUSE_MS));
+                leftMs -= MAX_PAUSE_MS;
+                signal("-STOP", others);
+                signal("-CONT", first);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(leftMs));
             // On a busy machine, answers from before the pause are still on their way for a while.
-            Await.until(Math.max(0, MAX_EXTENDED_MS - pauseMs), () -> history.silenceMs() >= MIN_HOLD_MS);
+            Await.until(MAX_PAUSE_MS - leftMs, () -> history.silenceMs() >= MIN_HOLD_MS);
             heldMs = history.silenceMs();
         }
         finally
         {
-            paused.forEach((node) -> exchange.signal("-CONT", node));
+            signal("-CONT", first);
+            signal("-CONT", others);
         }
         if (!Await.until(Await.PATIENCE_MS, () -> history.silenceMs() < MIN_HOLD_MS))
         {
-            throw new CommandFailure("no request succeeds after " + paused + " went on");
+            throw new CommandFailure("no request succeeds after a pause of " + first);
         }
         final boolean hasStayed = leader == awaitCluster() && term.equals(nodes.of(leader).get("leadershipTermId"));
         if (!hasStayed || heldMs < MIN_HOLD_MS)
@@ -93,6 +105,11 @@ final class FaultInjector
             return null;
         }
         return ": no answer for " + heldMs + " ms under node " + leader + ", term " + term;
+    }
+
+    private void signal(final String signal, final List<String> processes)
+    {
+        processes.forEach((process) -> exchange.signal(signal, process));
     }
 
     private String killLeader()
