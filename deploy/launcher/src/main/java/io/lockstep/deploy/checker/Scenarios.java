@@ -162,6 +162,11 @@ final class Scenarios
     /** Change an order that may trade meanwhile, then send the request that placed it again. */
     private void placeAndChange(final Kind kind)
     {
+        if ((Kind.AMEND_AND_RENAME == kind || Kind.MOVE == kind) && Trader.clockErrorMs(accountId) < 0)
+        {
+            // An order with the gateway's time would make the move stale, and after a rename all orders over SBE.
+            trader.prefer(Way.SBE);
+        }
         final int market = markets.shared();
         final Side side = side();
         final String id = trader.newId();
@@ -180,11 +185,6 @@ final class Scenarios
             case MOVE -> new Action[]{new Action.Move(accountId, market, id, price)};
             default -> new Action[]{cancel};
         };
-        if (Kind.AMEND_AND_RENAME == kind && Trader.clockErrorMs(accountId) < 0)
-        {
-            // After a rename by the gateway's clock, all orders of a slower SBE client are stale until it catches up.
-            trader.prefer(Way.SBE);
-        }
         final Request change = trader.request(kind, target(placed, id), actions);
         trader.ask(change);
         sometimesRepeat(change);
