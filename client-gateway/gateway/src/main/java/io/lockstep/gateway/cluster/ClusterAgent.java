@@ -36,6 +36,7 @@ public final class ClusterAgent implements Agent, ClusterPort
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterAgent.class);
     private static final int REQUEST_LIMIT = 64;
+    private static final int LINK_POLL_LIMIT = 256;
     private static final long READ_BUDGET_NS = TimeUnit.MICROSECONDS.toNanos(100);
     /** The wait of a cancel or a halt for room to be sent. Its recvWindow is usually over first. */
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -144,7 +145,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     {
         final long nowNs = clock.nanoTime();
         lastCycleNs = nowNs;
-        int work = link.poll();
+        int work = pollLink();
         onConnection(link.isConnected());
         work += sendUnsent(nowNs);
         work += takeRequests(nowNs);
@@ -153,6 +154,25 @@ public final class ClusterAgent implements Agent, ClusterPort
         work += answers.finishWaiting(feed.eventSeq(), nowNs, readTimeoutNs);
         work += runReads(commandReads, nowNs);
         work += runReads(queryReads, nowNs);
+        return work;
+    }
+
+    /**
+     * One poll takes ten fragments. All users' answers share the session, so they must not trickle out behind one
+     * order's fills at the pace of the rest of the duty cycle.
+     */
+    private int pollLink()
+    {
+        int work = 0;
+        for (int polls = 0; polls < LINK_POLL_LIMIT; polls++)
+        {
+            final int polled = link.poll();
+            if (0 == polled)
+            {
+                break;
+            }
+            work += polled;
+        }
         return work;
     }
 

@@ -178,11 +178,14 @@ abstract class AgentFixture
         long answer;
         long lastId;
         int probes;
+        int waitingFragments;
 
         @Override
         public int poll()
         {
-            return 0;
+            final int polled = Math.min(10, waitingFragments);
+            waitingFragments -= polled;
+            return polled;
         }
 
         @Override

@@ -150,6 +150,17 @@ class BusyClusterTest extends AgentFixture
         assertEquals(script.eventSeq(), agent.status().eventSeq());
     }
 
+    @Test
+    void shouldDrainABurstOfAnswersInFewButBoundedDutyCycles()
+    {
+        ready();
+        link.waitingFragments = 160_000;
+
+        agent.doWork();
+
+        assertTrue(link.waitingFragments > 150_000 && link.waitingFragments < 159_000, "" + link.waitingFragments);
+    }
+
     private boolean submit(final Lane lane, final long clientId, final ClusterCommand command)
     {
         return agent.submit(new Requester(lane, clientId), command, null, FOREVER, outcomes::add);
