@@ -35,7 +35,7 @@ final class Deduplicator
 
     private final IdempotencyKey idempotencyKey = new IdempotencyKey();
     private final Verdict first = new Verdict();
-    private final Verdict removed = new Verdict();
+    private final Verdict scratch = new Verdict();
     private final RequestId requestId = new RequestId();
     private final CommandContext command;
     private final ExchangeStateMachine core;
@@ -85,9 +85,13 @@ final class Deduplicator
         if (isKeyed)
         {
             requestKey = stir(stir(secret(), KEY_SALT), idempotencyKey.high);
-            if (verdicts.requests.find(requestKey, idempotencyKey.low, first) ||
-                (identity.isMoney() && verdicts.moneyRejects.find(requestKey, idempotencyKey.low, first)))
+            if (verdicts.requests.find(requestKey, idempotencyKey.low, first))
             {
+                return copy();
+            }
+            if (identity.isMoney() && verdicts.moneyRejects.find(requestKey, idempotencyKey.low, first))
+            {
+                rememberCopyOfReject();
                 return copy();
             }
             isEvicted = !identity.isMoney() &&
@@ -99,6 +103,18 @@ final class Deduplicator
             return copy();
         }
         return isEvicted ? Identity.COPY : Identity.FIRST;
+    }
+
+    /** A copy with a later request time is still fresh when the first verdict expires, so it needs its own. */
+    private void rememberCopyOfReject()
+    {
+        if (hasOwnKey && RejectCode.BUSY != first.code && !verdicts.moneyRejects.find(ownKey, ownDigest, scratch))
+        {
+            command.verdict.code = first.code;
+            command.verdict.value = first.value;
+            stamp();
+            add(verdicts.moneyRejects, ownKey, ownDigest, ownRequestTimeNs);
+        }
     }
 
     private Identity copy()
@@ -181,6 +197,11 @@ final class Deduplicator
                 replies.duplicateOrders(orders, core);
                 return;
             }
+            if (!isKeyed && Scope.CHANGE != identity.scope())
+            {
+                // Released clients take any other result for an order as a reject, and this one as unknown.
+                first.code = RejectCode.STALE_REQUEST;
+            }
         }
         requestId.clear();
         if (CommandIdentity.ABSENT != identity.requestIdOffset())
@@ -201,20 +222,27 @@ final class Deduplicator
     void remember()
     {
         final Verdict verdict = command.verdict;
-        verdict.clusterTimeNs = core.nowNs();
-        verdict.eventSeq = events.eventSeq();
-        verdict.correlationId = command.correlationId;
+        stamp();
         final boolean isMoneyReject = identity.isMoney() && verdict.isRejected();
         if (isKeyed)
         {
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.requests,
                 requestKey, idempotencyKey.low, idempotencyKey.requestTimeNs);
         }
-        if (hasOwnKey && (isMoneyReject || !identity.isMoney()))
+        // BUSY means "try again", so it binds the copies of one request, and not a retry with the same request time.
+        final boolean isRetryable = isKeyed && RejectCode.BUSY == verdict.code;
+        if (hasOwnKey && !isRetryable && (isMoneyReject || !identity.isMoney()))
         {
             verdict.isNewOrder = Scope.ORDER == identity.scope();
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.commands, ownKey, ownDigest, ownRequestTimeNs);
         }
+    }
+
+    private void stamp()
+    {
+        command.verdict.clusterTimeNs = core.nowNs();
+        command.verdict.eventSeq = events.eventSeq();
+        command.verdict.correlationId = command.correlationId;
     }
 
     private void add(final VerdictLog log, final long key, final long digest, final long requestTimeNs)
@@ -246,11 +274,11 @@ final class Deduplicator
 
     private void removeOldest(final VerdictLog log, final long nowNs)
     {
-        log.removeOldest(nowNs, removed);
+        log.removeOldest(nowNs, scratch);
         // A request time in the future would make the account's next orders stale.
-        if (removed.isNewOrder && removed.isRejected() && removed.requestTimeNs <= nowNs)
+        if (scratch.isNewOrder && scratch.isRejected() && scratch.requestTimeNs <= nowNs)
         {
-            core.forgetRejectedOrder(removed.accountId, removed.requestTimeNs);
+            core.forgetRejectedOrder(scratch.accountId, scratch.requestTimeNs);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.service;
 
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
+import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
@@ -19,6 +20,7 @@ import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,37 @@ class DeduplicatorTest
         service.tick(TimeUnit.DAYS.toNanos(2));
         assertEquals("STALE_REQUEST", send(withdrawal));
         assertEquals("NONE", send(withdraw("w")), "a new request with the same id");
+    }
+
+    @Test
+    void shouldNeverPayALaterCopyWhenItIsReadAgain()
+    {
+        assertEquals("INSUFFICIENT_BALANCE", send(keyed(1, withdraw("w"))));
+        service.tick(TimeUnit.DAYS.toNanos(6));
+        final byte[] later = keyed(1, withdraw("w"));
+        assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(later));
+        deposit();
+        service.tick(TimeUnit.DAYS.toNanos(2));
+
+        assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(later));
+    }
+
+    @Test
+    void shouldCallTheCopyOfAForgottenOrderStale()
+    {
+        service = new ServiceFixture(new Verdicts(4 * ExchangeLimits.MAX_CLOSED_ORDERS)).startEmpty().setUp();
+        final byte[] order = sell("x");
+        send(order);
+        send(cancel("x"));
+        for (int i = 0; i < ExchangeLimits.MAX_CLOSED_ORDERS; i++)
+        {
+            final int length = service.limit(SELLER, Side.SELL, PRICE, 1, "ioc-" + i);
+            service.newOrder.timeInForce(TimeInForce.IOC);
+            service.send(length);
+            service.channel.frames.clear();
+        }
+
+        assertEquals("copy STALE_REQUEST duplicate", sendCopy(order));
     }
 
     @Test
