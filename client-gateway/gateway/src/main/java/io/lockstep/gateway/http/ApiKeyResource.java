@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
 final class ApiKeyResource extends Resource
 {
     private static final String PATH = "/api/v1/admin/api-keys";
+    private static final String STEP = "ChangeKey";
     private static final long MAX_ID = (1L << 53) - 1;
     private static final String ANYWHERE = "ANY";
     private static final String ID_RULE = "clientOrderIdRule";
@@ -34,11 +35,16 @@ final class ApiKeyResource extends Resource
 
     private final ApiKeyFile keys;
     private final Executor fileExecutor;
+    private final KeyChangeLog changes = new KeyChangeLog();
 
     /** Writes the file of keys, which blocks, and says what there is then. */
     private interface Change
     {
-        JsonText make() throws IOException;
+        Changed make() throws IOException;
+    }
+
+    private record Changed(String apiKey, JsonText answer)
+    {
     }
 
     ApiKeyResource(final ClusterPort port, final ApiKeyFile keys, final Executor fileExecutor)
@@ -51,10 +57,10 @@ final class ApiKeyResource extends Resource
     void addTo(final Router router)
     {
         router.signed("GET", PATH, Permission.ADMIN, this::list);
-        router.signed("POST", PATH, Permission.ADMIN, this::create);
-        router.signed("PUT", PATH, Permission.ADMIN, this::configure);
-        router.signed("DELETE", PATH, Permission.ADMIN, this::revoke);
-        router.signed("POST", PATH + "/rotation", Permission.ADMIN, this::rotate);
+        router.signed("POST", PATH, Permission.ADMIN, once(this::create));
+        router.signed("PUT", PATH, Permission.ADMIN, once(this::configure));
+        router.signed("DELETE", PATH, Permission.ADMIN, once(this::revoke));
+        router.signed("POST", PATH + "/rotation", Permission.ADMIN, once(this::rotate));
     }
 
     private void list(final HttpCall call)
@@ -94,7 +100,7 @@ final class ApiKeyResource extends Resource
             {
                 throw badPublicKey();
             }
-            return write(new JsonText().beginObject().field("apiKey", created), keys.find(created)).endObject();
+            return described(created);
         }));
     }
 
@@ -180,7 +186,7 @@ final class ApiKeyResource extends Resource
         change(call, () ->
         {
             requireThere(keys.revoke(key.key()));
-            return new JsonText().beginObject().field("apiKey", key.key()).endObject();
+            return new Changed(key.key(), new JsonText().beginObject().field("apiKey", key.key()).endObject());
         });
     }
 
@@ -192,7 +198,13 @@ final class ApiKeyResource extends Resource
             {
                 try
                 {
-                    call.reply(change.make());
+                    // The executor has one thread, so two copies cannot both find none.
+                    if (!answerCopy(call))
+                    {
+                        final Changed changed = change.make();
+                        changes.add(call.requestKey(STEP), changed.apiKey());
+                        call.reply(changed.answer());
+                    }
                 }
                 catch (final IOException ex)
                 {
@@ -204,6 +216,30 @@ final class ApiKeyResource extends Resource
         {
             throw ApiErrors.busy("too many keys are being written");
         }
+    }
+
+    private Router.Handler once(final Router.Handler handler)
+    {
+        return (call) ->
+        {
+            if (!answerCopy(call))
+            {
+                handler.handle(call);
+            }
+        };
+    }
+
+    /** A copy gets the key as it is now. It gets no secret, because anyone who saw the request can send a copy. */
+    private boolean answerCopy(final HttpCall call)
+    {
+        final String name = changes.find(call.requestKey(STEP));
+        if (null != name)
+        {
+            final ApiKey key = keys.find(name);
+            final JsonText json = new JsonText().beginObject().field("apiKey", name).field("duplicate", true);
+            call.reply((null == key ? json : write(json, key)).endObject());
+        }
+        return null != name;
     }
 
     private ApiKey mandatoryKey(final Params params)
@@ -259,16 +295,17 @@ final class ApiKeyResource extends Resource
         return ApiErrors.invalid("publicKey", "must be an Ed25519 public key in PEM");
     }
 
-    private JsonText created(final ApiKeyFile.NewKey created)
+    private Changed created(final ApiKeyFile.NewKey created)
     {
-        return write(
+        return new Changed(created.key(), write(
             new JsonText().beginObject().field("apiKey", created.key()).field("secret", created.secret()),
-            keys.find(created.key())).endObject();
+            keys.find(created.key())).endObject());
     }
 
-    private JsonText described(final String name)
+    private Changed described(final String name)
     {
-        return write(new JsonText().beginObject().field("apiKey", name), keys.find(name)).endObject();
+        return new Changed(
+            name, write(new JsonText().beginObject().field("apiKey", name), keys.find(name)).endObject());
     }
 
     private static JsonText write(final JsonText json, final ApiKey key)

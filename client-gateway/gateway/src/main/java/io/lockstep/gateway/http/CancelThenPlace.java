@@ -1,5 +1,6 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.json.JsonText;
@@ -91,6 +92,12 @@ final class CancelThenPlace
 
     private static void answer(final HttpCall call, final Half cancelled, final Half placed)
     {
+        if (cancelled.isDone() && placed.isWorthRepeating() && null == placed.error().reject())
+        {
+            // The cluster has no verdict on the new order, so another copy of the request may place it, or has.
+            call.fail(ApiErrors.outcomeUnknown());
+            return;
+        }
         // A client that takes an order for refused places another.
         if (placed.isUnknown() || !cancelled.isDone() && placed.isWorthRepeating())
         {

@@ -236,12 +236,23 @@ public final class HttpCall
     RequestKey requestKey(final ClusterCommand command)
     {
         final String step = command.step();
-        return null == step ? null : RequestKey.of(
+        return null == step ? null : requestKey(step);
+    }
+
+    RequestKey requestKey(final String step)
+    {
+        final String origin = key.key() + ' ' + method + ' ' + canonicalPath() + ' ' + partNumber + ' ' + step;
+        return RequestKey.of(
             signedAtNs,
             ClientOrderIdRule.BINANCE == key.clientOrderIdRule() ?
                 ClientOrderIdReuse.AFTER_CLOSE : ClientOrderIdReuse.AS_COMMAND,
-            (key.key() + ' ' + method + ' ' + path + ' ' + partNumber + ' ' + step).getBytes(StandardCharsets.UTF_8),
-            signedBytes.get());
+            origin.getBytes(StandardCharsets.UTF_8), signedBytes.get());
+    }
+
+    /** A signature need not cover the path, so the same bytes at an alias of a legacy route are a copy too. */
+    private String canonicalPath()
+    {
+        return "/api/orders".equals(path) ? "/api/v1/order/create" : path.replace("/api/v1/user/", "/api/v1/");
     }
 
     /** Have somebody told the status of the answer, just before it is sent. */

@@ -15,6 +15,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.CancelCollector;
 import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
@@ -317,9 +318,32 @@ final class OrderChangeResource extends Resource
             call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId(), quantity,
             Objects.equals(newClientOrderId, oldClientOrderId) ? null : newClientOrderId);
         requireOrder(
-            call, command, instrument.instrumentId(), name, CancelRestriction.NONE, call::fail, () -> submit(
-                call, command, RejectTable.Request.CANCEL,
-                (outcome) -> OrderJson.amended(call, outcome, instrument, oldClientOrderId)));
+            call, command, instrument.instrumentId(), name, CancelRestriction.NONE, call::fail,
+            () -> submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
+            {
+                final Consumer<Outcome> answer =
+                    (told) -> call.reply(OrderJson.amended(call, told, instrument, oldClientOrderId));
+                if (outcome.isRedundant())
+                {
+                    readThenOr(
+                        call, (model) -> answer.accept(asOfAmendment(outcome, model)), () -> answer.accept(outcome));
+                }
+                else
+                {
+                    answer.accept(outcome);
+                }
+            }));
+    }
+
+    /** A retry has the time and the execution id of the amendment that gave the order its quantity. */
+    private static Outcome asOfAmendment(final Outcome retry, final ReadModel model)
+    {
+        final OrderState order = retry.order();
+        return model.amendments().of(order.orderId(), 0, Integer.MAX_VALUE).stream()
+            .filter((amendment) -> amendment.eventSeq() <= retry.eventSeq())
+            .reduce((earlier, later) -> later)
+            .map((last) -> Outcome.ofOrder(order, List.of(), last.eventSeq(), last.timeNs(), true))
+            .orElse(retry);
     }
 
     private void cancelAllAfter(final HttpCall call)

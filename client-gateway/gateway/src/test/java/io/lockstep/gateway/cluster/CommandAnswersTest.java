@@ -50,6 +50,14 @@ class CommandAnswersTest extends AgentFixture
         assertTrue(outcomes.isEmpty());
         affected = 2;
         result(link.lastId, 11, RejectCode.NONE);
+        agent.doWork();
+        assertTrue(outcomes.isEmpty(), "the read model has yet to collect the orders");
+        for (int i = 0; i < 7; i++)
+        {
+            nowNs += READ_TIMEOUT_NS - 1;
+            assertTrue(outcomes.isEmpty(), "the read model advances");
+            script(1);
+        }
         assertEquals(2, only().affectedOrders());
         assertEquals(11, only().eventSeq());
     }

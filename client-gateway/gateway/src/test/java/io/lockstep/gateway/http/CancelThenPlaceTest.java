@@ -79,8 +79,6 @@ class CancelThenPlaceTest
     @CsvSource({
         "APPLIED,       APPLIED,              200, 0,     SUCCESS, SUCCESS, ,      ",
         "APPLIED,       INSUFFICIENT_BALANCE, 409, -2021, SUCCESS, FAILURE, ,      -2010",
-        "APPLIED,       NOT_SENT,             409, -2021, SUCCESS, FAILURE, ,      -1001",
-        "APPLIED,       EXPIRED,              409, -2021, SUCCESS, FAILURE, ,      -1021",
         "UNKNOWN_ORDER, APPLIED,              409, -2021, FAILURE, SUCCESS, -2011, ",
         "UNKNOWN_ORDER, INSUFFICIENT_BALANCE, 400, -2022, FAILURE, FAILURE, -2011, -2010"
     })
@@ -131,6 +129,8 @@ class CancelThenPlaceTest
         "NOT_SENT,      APPLIED,  503, -1001, 1",
         "EXPIRED,       APPLIED,  400, -1021, 1",
         "APPLIED,       UNKNOWN,  503, -1007, 2",
+        "APPLIED,       NOT_SENT, 503, -1007, 2",
+        "APPLIED,       EXPIRED,  503, -1007, 2",
         "UNKNOWN_ORDER, UNKNOWN,  503, -1007, 2",
         "UNKNOWN_ORDER, NOT_SENT, 503, -1001, 2"
     })

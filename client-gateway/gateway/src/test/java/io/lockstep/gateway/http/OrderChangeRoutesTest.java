@@ -3,7 +3,6 @@ package io.lockstep.gateway.http;
 import io.lockstep.client.ReplaceRequest;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.AmendOrder;
-import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
@@ -269,7 +268,7 @@ class OrderChangeRoutesTest
             return massCancelled(http.cluster.script.eventSeq(), 2);
         };
         final String body = http.signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT", http.alice).body();
-        assertEquals(List.of(new MassCancel(HttpFixture.ALICE, 1)), http.cluster.commands);
+        http.cluster.assertSent((client) -> client.massCancel(HttpFixture.ALICE, 1, null));
         assertTrue(body.startsWith("[{\"origClientOrderId\":\"c1\",\"symbol\":\"BTCUSDT\",\"orderId\":9,") &&
             body.contains("\"orderId\":11,") && !body.contains("\"orderId\":10,") &&
             body.contains("\"status\":\"CANCELED\""), body);

@@ -38,7 +38,7 @@ final class RealExchange implements AutoCloseable
     /** Of Alice's account, with Binance's rule for client order ids. */
     static final NewKey ALICES_BOT = new NewKey("bot", "secret-of-the-bot-0123456789");
     static final NewKey CASHIER = new NewKey("cashier", "secret-of-cashier-0123456789");
-    private static final NewKey ADMIN = new NewKey("admin", "secret-of-admin-0123456789");
+    static final NewKey ADMIN = new NewKey("admin", "secret-of-admin-0123456789");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int NODES = 3;
 

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 
+import static io.lockstep.gateway.websocket.RealExchange.ADMIN;
 import static io.lockstep.gateway.websocket.RealExchange.ALICE;
 import static io.lockstep.gateway.websocket.RealExchange.ALICES_BOT;
 import static io.lockstep.gateway.websocket.RealExchange.BOB;
@@ -167,6 +168,9 @@ class RepeatedRequestsTest
 
         assertEquals("INSUFFICIENT_BALANCE", withdrawal.send(exchange.listeningPort(), 400).get("reject").asText());
         assertEquals(-2010, money("transfer_out", timed).rejectCode(), "the same request_time");
+        assertEquals(400, exchange.signed(
+            exchange.tradingPort(), "POST", "/api/v1/user/transfer_out", withdrawal.query, CASHIER, withdrawal.timeMs)
+            .statusCode(), "the same bytes at the route's alias");
         assertFalse(money("transfer_out", query).send().get("duplicate").asBoolean(), "a new request");
     }
 
@@ -240,6 +244,8 @@ class RepeatedRequestsTest
 
         assertRepeats(first, request.copy(), "orderId", "transactTime");
         assertRepeats(amended, amend.copy(), "executionId", "transactTime");
+        assertRepeats(amended, trade(ALICE, "PUT", "order/amend/keepPriority",
+            "origClientOrderId=before&newQty=4&newClientOrderId=after").send(), "executionId", "transactTime");
         assertEquals(List.of("after"), openOrders());
     }
 
@@ -360,6 +366,23 @@ class RepeatedRequestsTest
 
         assertRepeats(first.get(0), all.copy().get(0), "orderId", "transactTime");
         assertEquals(List.of("later"), openOrders());
+    }
+
+    @Test
+    void shouldChangeAnApiKeyOnce()
+    {
+        final String path = "/api/v1/admin/api-keys";
+        final Request create = new Request(ADMIN, "POST", path, "accountId=1002&permissions=READ");
+        final JsonNode created = create.send();
+        assertRepeats(created, create.send(), "apiKey");
+        final String name = created.get("apiKey").asText();
+        final Request rotate = new Request(ADMIN, "POST", path + "/rotation", "apiKey=" + name);
+        final NewKey rotated = new NewKey(name, rotate.send().get("secret").asText());
+
+        assertFalse(rotate.send().has("secret"));
+        assertEquals(1002, new Request(rotated, "GET", "/api/v3/account", "").send().get("uid").asInt());
+        final Request revoke = new Request(ADMIN, "DELETE", path, "apiKey=" + name);
+        assertRepeats(revoke.send(), revoke.send(), "apiKey");
     }
 
     @Test
