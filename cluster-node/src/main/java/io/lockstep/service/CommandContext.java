@@ -13,6 +13,8 @@ final class CommandContext
     int templateId;
     /** Position of the log after it. */
     long logPosition;
+    /** Whether it came with an idempotency key, so that its session serves many users. */
+    boolean isForwarded;
     /** Its result, collected from the answer. */
     final Verdict verdict = new Verdict();
 }

@@ -38,6 +38,12 @@ class Egress
         return Cluster.Role.LEADER == cluster.role();
     }
 
+    /** Whether a session is close to being closed for its backlog. */
+    boolean isNearlyFull(final ConnectedSession session)
+    {
+        return session.isBehind() && session.waitingReplies().isNearlyFull();
+    }
+
     void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
     {
         final ClientSession clientSession = session.clientSession();

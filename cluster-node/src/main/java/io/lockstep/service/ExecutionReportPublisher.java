@@ -71,6 +71,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
     private ConnectedSession commander;
     private long commandOrderId;
     private long lastCommandOrderId;
+    private long keptBackOrderId;
     private long clusterTimeNs;
     private boolean isSending;
     private boolean isKeptBack;
@@ -367,7 +368,11 @@ final class ExecutionReportPublisher implements ExchangeEvents
         if (null != commander &&
             (isOfCommand(order.orderId()) || commander.principal().tradesFor(order.accountId())))
         {
-            sendKeptBack(Bool.FALSE);
+            if (!isKeptBackDispensable(order))
+            {
+                sendKeptBack(Bool.FALSE);
+            }
+            keptBackOrderId = order.orderId();
             keptBack.putBytes(0, buffer, 0, REPORT_LENGTH);
             keptBack.putLong(CORRELATION_ID_OFFSET, command.correlationId, ByteOrder.LITTLE_ENDIAN);
             isKeptBack = true;
@@ -381,6 +386,15 @@ final class ExecutionReportPublisher implements ExchangeEvents
                 egress.send(trader, buffer, REPORT_LENGTH);
             }
         }
+    }
+
+    /**
+     * One user's order with very many fills must not cost a gateway the session that all its users share. The next
+     * report of the same order has the cumulative quantity, and the events have every fill.
+     */
+    private boolean isKeptBackDispensable(final Order next)
+    {
+        return command.isForwarded && keptBackOrderId == next.orderId() && egress.isNearlyFull(commander);
     }
 
     @Override

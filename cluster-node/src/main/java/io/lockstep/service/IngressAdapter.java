@@ -121,6 +121,7 @@ final class IngressAdapter
             refuse(code);
             return;
         }
+        command.isForwarded = deduplicator.idempotencyKey().isPresent;
         advanceTime(timestampNs);
         reports.beginAnswer();
         switch (deduplicator.identify(decoder, buffer))

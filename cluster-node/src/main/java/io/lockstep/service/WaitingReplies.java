@@ -46,6 +46,12 @@ final class WaitingReplies
         return queue.isEmpty();
     }
 
+    /** The last quarter is left for the answers to other commands. */
+    boolean isNearlyFull()
+    {
+        return queue.size() > MAX_BYTES - MAX_BYTES / 4;
+    }
+
     /** False when there is no more room. */
     boolean add(final DirectBuffer buffer, final int length)
     {

@@ -25,6 +25,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
@@ -244,6 +245,19 @@ class DeduplicatorTest
 
         assertEquals("CANCELED #1", send(keyed(2, cancel("x"))));
         assertEquals("copy NONE duplicate", sendCopy(reject(2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, 1", "true, false, 4", "false, true, 4"})
+    void shouldOmitFillsOfAForwardedOrderRatherThanLoseTheSession(
+        final boolean isKeyed, final boolean isNearlyFull, final int reportCount)
+    {
+        List.of("a", "b", "c").forEach((id) -> send(sell(id)));
+        service.egress.isNearlyFull = isNearlyFull;
+        final byte[] sweep = bytes(service.limit(BUYER, Side.BUY, PRICE, 300, "sweep"));
+
+        assertEquals("FILLED #4", send(isKeyed ? keyed(1, sweep) : sweep));
+        assertEquals(reportCount, service.egress.replies.size());
     }
 
     @Test

@@ -79,6 +79,7 @@ final class ServiceFixture
     {
         final List<DirectBuffer> replies = new ArrayList<>();
         final List<ConnectedSession> receivers = new ArrayList<>();
+        boolean isNearlyFull;
 
         KeptEgress(final NodeStatus status)
         {
@@ -98,6 +99,12 @@ final class ServiceFixture
             copy.putBytes(0, buffer, 0, length);
             replies.add(copy);
             receivers.add(session);
+        }
+
+        @Override
+        boolean isNearlyFull(final ConnectedSession session)
+        {
+            return isNearlyFull;
         }
 
         void forget()

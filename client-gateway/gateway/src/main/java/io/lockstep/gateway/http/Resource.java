@@ -236,8 +236,8 @@ abstract class Resource
     }
 
     /**
-     * Go on with the fills of an order that was placed. The answer to a repeat tells the order but not its fills; the
-     * model has them. The reader gets null when they are not all to be had.
+     * Go on with the fills of an order that was placed. The cluster's answer lacks them for a repeat, and some of them
+     * when its backlog is nearly full; the model may have them. The reader gets null without all of them.
      */
     final void withFills(
         final HttpCall call,
@@ -245,7 +245,8 @@ abstract class Resource
         final Outcome outcome,
         final Consumer<List<FillReport>> reader)
     {
-        if (OrderJson.Detail.FULL != detail || !outcome.fills().isEmpty() || 0 == outcome.order().cumQuantity())
+        if (OrderJson.Detail.FULL != detail ||
+            outcome.fills().stream().mapToLong(FillReport::quantity).sum() >= outcome.order().cumQuantity())
         {
             reader.accept(outcome.fills());
             return;
