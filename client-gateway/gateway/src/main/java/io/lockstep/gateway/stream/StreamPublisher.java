@@ -77,6 +77,8 @@ public final class StreamPublisher implements ModelObserver
         accounts = new AccountStreams(hub, queue, readModel);
         nextTickNs = nowNs + TICK_NS;
         findMarkets();
+        // The events of the catch-up were not published, so every stream that is open already has a gap.
+        hub.loseAll();
     }
 
     private void findMarkets()

@@ -310,6 +310,19 @@ class StreamPublisherTest
     }
 
     @Test
+    void shouldDisconnectReadersWhoSubscribedWhileTheModelWasCatchingUp()
+    {
+        final StreamHub hub = new StreamHub();
+        final Client early = new Client();
+        hub.subscribe(new Subscription(hub.accountTopic(ALICE, TimeUnit.MILLISECONDS), early, ""),
+            ImmediateEventExecutor.INSTANCE);
+
+        new StreamPublisher(hub, () -> 0).onReady(new ReadModel(), 0);
+
+        assertTrue(early.isLost);
+    }
+
+    @Test
     void shouldDisconnectPresentAndLaterReadersWhenTheModelHasStopped()
     {
         final Client alice = gateway.subscribe(ALICE);
