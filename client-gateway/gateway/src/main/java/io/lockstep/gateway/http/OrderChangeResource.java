@@ -14,6 +14,7 @@ import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.CancelCollector;
+import io.lockstep.gateway.model.OrderAmendment;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -321,29 +323,29 @@ final class OrderChangeResource extends Resource
             call, command, instrument.instrumentId(), name, CancelRestriction.NONE, call::fail,
             () -> submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
             {
-                final Consumer<Outcome> answer =
-                    (told) -> call.reply(OrderJson.amended(call, told, instrument, oldClientOrderId));
-                if (outcome.isRedundant())
+                final Runnable asAnswered =
+                    () -> call.reply(OrderJson.amended(call, outcome, instrument, oldClientOrderId));
+                if (outcome.isDuplicate())
                 {
-                    readThenOr(
-                        call, (model) -> answer.accept(asOfAmendment(outcome, model)), () -> answer.accept(outcome));
+                    readThenOr(call, (model) -> amendmentOf(outcome, quantity, model).ifPresentOrElse(
+                        (first) -> call.reply(OrderJson.amended(
+                            call, Outcome.ofOrder(outcome.order(), List.of(), first.eventSeq(), first.timeNs(), true),
+                            instrument, first.oldClientOrderId())),
+                        asAnswered), asAnswered);
                 }
                 else
                 {
-                    answer.accept(outcome);
+                    asAnswered.run();
                 }
             }));
     }
 
-    /** A retry has the time and the execution id of the amendment that gave the order its quantity. */
-    private static Outcome asOfAmendment(final Outcome retry, final ReadModel model)
+    /** A retry, and each copy of it, is answered as the amendment that gave the order this quantity. */
+    private static Optional<OrderAmendment> amendmentOf(
+        final Outcome repeat, final long quantity, final ReadModel model)
     {
-        final OrderState order = retry.order();
-        return model.amendments().of(order.orderId(), 0, Integer.MAX_VALUE).stream()
-            .filter((amendment) -> amendment.eventSeq() <= retry.eventSeq())
-            .reduce((earlier, later) -> later)
-            .map((last) -> Outcome.ofOrder(order, List.of(), last.eventSeq(), last.timeNs(), true))
-            .orElse(retry);
+        return model.amendments().of(repeat.order().orderId(), 0, Integer.MAX_VALUE).stream()
+            .filter((amendment) -> quantity == amendment.quantity()).findFirst();
     }
 
     private void cancelAllAfter(final HttpCall call)

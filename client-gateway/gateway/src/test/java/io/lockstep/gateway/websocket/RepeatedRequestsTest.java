@@ -249,6 +249,19 @@ class RepeatedRequestsTest
         assertEquals(List.of("after"), openOrders());
     }
 
+    @Test
+    void shouldAnswerTheRetryOfAnAmendmentWithTheOriginalTime()
+    {
+        final JsonNode first = order(ALICE, BUY + "5&newClientOrderId=amended").send();
+        final String query = "orderId=" + first.get("orderId") + "&newQty=4&newClientOrderId=renamed";
+        final JsonNode amended = trade(ALICE, "PUT", "order/amend/keepPriority", query).send();
+        order(ALICE, BUY + "1&newClientOrderId=between").send();
+        final Request retry = trade(ALICE, "PUT", "order/amend/keepPriority", query);
+
+        assertRepeats(amended, retry.send(), "executionId", "transactTime", "amendedOrder");
+        assertRepeats(amended, retry.copy(), "executionId", "transactTime", "amendedOrder");
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {800, -30_000})
     void shouldTellALateRetryFromANewOrderWhateverTheClientsClock(final long offsetMs)
