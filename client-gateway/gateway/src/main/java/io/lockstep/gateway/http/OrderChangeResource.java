@@ -331,7 +331,7 @@ final class OrderChangeResource extends Resource
                         (first) -> call.reply(OrderJson.amended(
                             call, Outcome.ofOrder(outcome.order(), List.of(), first.eventSeq(), first.timeNs(), true),
                             instrument, first.oldClientOrderId())),
-                        asAnswered), asAnswered);
+                        asAnswered), () -> call.fail(ApiErrors.outcomeUnknown()));
                 }
                 else
                 {
