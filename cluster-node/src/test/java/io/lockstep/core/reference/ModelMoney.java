@@ -108,6 +108,7 @@ final class ModelMoney
             Refused.when(!known.fields.equals(fields) || !isAnswerKnown(known), RejectCode.DUPLICATE_TRANSFER_ID);
             return Answer.duplicate(known.answer.available(), known.answer.held());
         }
+        Refused.when(command.mayBeForgottenCopy, RejectCode.STALE_REQUEST);
         checkTime(command.requestTimeNs);
         Refused.when(account == payee, RejectCode.INVALID_COMBINATION);
         Refused.when(!catalog.assets.containsKey(command.assetId), RejectCode.UNKNOWN_ASSET);
