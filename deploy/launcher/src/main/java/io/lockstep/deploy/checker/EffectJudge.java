@@ -1,6 +1,7 @@
 package io.lockstep.deploy.checker;
 
 import io.lockstep.sbe.common.BalanceReason;
+import io.lockstep.sbe.common.OrderStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -70,6 +71,16 @@ final class EffectJudge
     private static boolean isEmptyMassCancel(final Dossier dossier, final Verdict verdict)
     {
         return dossier.action() instanceof Action.CancelAll && 0 == verdict.affected();
+    }
+
+    /** Over SBE the cancel of a cancelled order is a duplicate, whichever command has cancelled it. */
+    private boolean findsOrderCancelled(final Dossier dossier, final Claim claim)
+    {
+        final RecordedOrder order = ledger.order(claim.verdict.orderId());
+        return dossier.action() instanceof Action.Cancel && !claim.request().way().isGateway() &&
+            claim.verdict.isDuplicate() && null != order && OrderStatus.CANCELED == order.facts().status() &&
+            order.closedSeq() <= claim.verdict.eventSeq() &&
+            order.heldSince(order.closedSeq(), claim.verdict.orders().get(0));
     }
 
     private static boolean names(final Verdict verdict, final Effect effect)
@@ -143,8 +154,8 @@ final class EffectJudge
             return Finding.Rule.COPIES_DISAGREE;
         }
         final long undecided = causes.stream().filter((copies) -> !has(copies, Verdict.Outcome.SUCCESS)).count();
-        if (dossier.claims().stream().anyMatch((claim) ->
-            claim.verdict.isSuccess() && null == claim.effect && !isEmptyMassCancel(dossier, claim.verdict)))
+        if (dossier.claims().stream().anyMatch((claim) -> claim.verdict.isSuccess() && null == claim.effect &&
+            !isEmptyMassCancel(dossier, claim.verdict) && !findsOrderCancelled(dossier, claim)))
         {
             return Finding.Rule.SUCCESS_WITHOUT_EFFECT;
         }

@@ -5,6 +5,8 @@ import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EffectJudgeTest
 {
@@ -192,6 +194,22 @@ class EffectJudgeTest
         story.answer(story.request(Kind.CANCEL_ALL, new Action.CancelAll(Story.ACCOUNT, Story.MARKET)),
             Story.success(false, story.facts(1)));
         story.assertFindings(Finding.Rule.WRONG_DESCRIPTION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2, true", "false, 2, false", "true, 1, false"})
+    void shouldLetACancelOverSbeFindItsOrderCancelledOnlyIfItWas(
+        final boolean isDuplicate, final long asOfEventSeq, final boolean isTrue)
+    {
+        story.place(1, ORDER);
+        story.command(story.cancelled(1, CloseReason.MASS_CANCEL));
+        story.answer(story.request(Kind.CANCEL_ALL, new Action.CancelAll(Story.ACCOUNT, Story.MARKET)),
+            Story.success(false, story.facts(1)));
+        final Action cancel = new Action.Cancel(Story.ACCOUNT, Story.MARKET, ORDER.terms().clientOrderId());
+        story.answer(story.request(Way.SBE, Kind.CANCEL, false, 0, cancel), new Verdict(
+            Verdict.Outcome.SUCCESS, "", isDuplicate, 1, asOfEventSeq, 0, 1, List.of(story.facts(1)), null, List.of()));
+
+        story.assertFindings(isTrue ? new Finding.Rule[0] : new Finding.Rule[]{Finding.Rule.SUCCESS_WITHOUT_EFFECT});
     }
 
     @Test
