@@ -201,7 +201,7 @@ class BalanceOperationsTest
         final long laterMs = System.currentTimeMillis() + 1_000;
         final String copy = send(new ProducerRecord<>(TOPIC, 0, laterMs, null, withdrawal));
         final String anew = send(0, operation("TransferOut", "w", userId, 1, 50)
-            .replaceFirst("\"timestamp\":[0-9]+", "\"timestamp\":" + laterMs));
+            .replaceFirst("\"timestamp\":[0-9]+", "\"timestamp\":" + (laterMs + 1)));
         awaitAnswers(4);
 
         assertEquals("INSUFFICIENT_BALANCE amount: must be at most what the user has free, 0, not 50", message(first));
