@@ -45,8 +45,8 @@ final class HistoryReader implements AutoCloseable
      * @param model           to read on.
      * @param tail            that delivers to the model.
      * @param gatewayEventSeq last event of the gateway's model.
+     * @param fitsHeap        whether a second model of so many bytes fits beside the gateway's.
      */
-    /** The predicate says whether a second model of so many bytes fits beside the gateway's. */
     HistoryReader(
         final ReadModel model, final EventFeed tail, final LongSupplier gatewayEventSeq, final LongPredicate fitsHeap)
     {

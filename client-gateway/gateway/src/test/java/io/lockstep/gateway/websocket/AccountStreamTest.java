@@ -112,7 +112,6 @@ class AccountStreamTest
         }
     }
 
-    /** How many trades it takes to spend an amount is known at the end only. */
     /** They are several times the bytes that a reader may be behind. */
     @Test
     void shouldDeliverAllFillsOfAHugeOrder()
@@ -144,6 +143,7 @@ class AccountStreamTest
         }
     }
 
+    /** How many trades it takes to spend an amount is known at the end only. */
     @Test
     void shouldCallAMarketOrderFilledOnce()
     {
