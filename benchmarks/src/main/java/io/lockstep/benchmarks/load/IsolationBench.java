@@ -21,13 +21,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One user's order latency alone, and while another user sends the most expensive inputs, in turns. */
+/** One user's order latency alone, and while another user sends the most expensive inputs, interleaved. */
 @Command(
     name = "bench isolation",
     sortOptions = false,
     description = {
         "Measure one user's orders alone, beside a flood of bad requests, and beside that flood and orders with " +
-        "very many fills whose owner reads the account stream, in turns."},
+        "very many fills whose owner reads the account stream, interleaved."},
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:all was answered", "1:not so, or it could not be done", "2:an option is wrong"})
 public final class IsolationBench implements Callable<Integer>

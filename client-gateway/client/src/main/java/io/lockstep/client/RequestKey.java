@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The idempotency key of a request that a program forwards for somebody else. The exchange gives all commands with
+ * The idempotency key of a request that a program forwards for its own users. The exchange gives all commands with
  * one key the verdict of the first, also when they come from different processes.
  *
  * @param high               64 bits of a digest of the request.

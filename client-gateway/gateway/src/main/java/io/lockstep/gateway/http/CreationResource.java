@@ -77,7 +77,7 @@ final class CreationResource extends Resource
         final String symbol = instrument.symbol().toString();
         final PlainCommand command = new PlainCommand(
             "CreateInstrument", OrderState.NONE, true, (client) -> client.createInstrument(instrument));
-        // The model knows each instrument that anybody was told of.
+        // Read-your-writes: the model has every instrument that this gateway has acknowledged.
         readThen(call, (known) ->
         {
             requireOwnName(instrument, known.referenceData().instrument(symbol));
