@@ -1,0 +1,12 @@
+package io.lockstep.settlement.check;
+
+/** A store answered, but not as required. The message names the expected and the actual value. */
+final class CheckFailedException extends RuntimeException
+{
+    private static final long serialVersionUID = 1L;
+
+    CheckFailedException(final String message)
+    {
+        super(message);
+    }
+}

@@ -1,0 +1,53 @@
+package io.lockstep.settlement.check;
+
+import io.lockstep.settlement.SettlementBridge;
+import io.lockstep.settlement.SettlementConfiguration;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+
+/** The main class of check-stores. */
+public final class CheckStores
+{
+    private static final String LOG_CONFIGURATION = "logback.configurationFile";
+    private static final String ONLY = "--only";
+    private static final List<String> STORES = List.of("cql", "kafka");
+
+    private CheckStores()
+    {
+    }
+
+    /**
+     * Check the stores of a bridge configuration, then exit.
+     *
+     * @param args see --help.
+     */
+    public static void main(final String[] args)
+    {
+        if (null == System.getProperty(LOG_CONFIGURATION))
+        {
+            System.setProperty(LOG_CONFIGURATION, "logback-verify.xml");
+        }
+        final boolean hasOnly = args.length > 1 && ONLY.equals(args[0]);
+        if (hasOnly && !STORES.contains(args[1]))
+        {
+            System.err.println(ONLY + ": must be one of " + STORES + ", not " + args[1]);
+            System.exit(CheckReport.EXIT_NOT_CHECKED);
+        }
+        final SettlementConfiguration configuration = SettlementBridge.CommandLine.configuration(
+            "CheckStores [--only cql|kafka]",
+            "Tries every store feature that the bridge and the gateway rely on, in scratch tables and topics.\n" +
+            "Exits 1 when a check fails, and 2 when a store cannot be reached.",
+            Arrays.copyOfRange(args, hasOnly ? 2 : 0, args.length));
+        final List<String> stores = hasOnly ? List.of(args[1]) : STORES;
+        final CheckReport report = new CheckReport(System.out::println);
+        // Names the scratch tables and topics, so that concurrent runs do not collide.
+        final String runId = UUID.randomUUID().toString().substring(0, 8);
+        if (stores.contains("cql"))
+        {
+            new CqlChecks(configuration, runId, report).run();
+        }
+        System.exit(report.finish());
+    }
+}
