@@ -3,6 +3,7 @@ package io.lockstep.settlement.cql;
 import io.lockstep.client.OrderTypes;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -59,7 +60,10 @@ final class OrderRows
                 .set("leaves_quantity", quantity);
             begin(row, OrderTypes.acceptedStatus(order.orderType()));
         }
-        own(current, order.accountId(), order.holdAssetId(), order.holdAmount());
+        own(current, order.accountId(), order.selfTradePrevention())
+            .set("hold_asset_id", order.holdAssetId())
+            .set("hold_amount", order.holdAmount())
+            .set("expire_at_ns", RowBatch.optional(expireTimeNs, OrderAcceptedDecoder.expireTimeNsNullValue()));
         names.order(order.accountId(), clientOrderId, order.instrumentId(), order.orderId());
     }
 
@@ -84,7 +88,8 @@ final class OrderRows
                 .set("leaves_quantity", order.quantity());
             begin(row, OrderStatus.PENDING_NEW);
         }
-        current.set("user_id", order.accountId()).set("created_at", batch.time());
+        own(current, order.accountId(), order.selfTradePrevention())
+            .set("pending_trailing_delta", 0 == order.trailingDelta() ? null : order.trailingDelta());
         names.order(order.accountId(), clientOrderId, order.instrumentId(), order.orderId());
     }
 
@@ -109,6 +114,7 @@ final class OrderRows
             .set("user_id", order.accountId())
             .set("instrument_id", order.instrumentId())
             .set("trailing_delta", order.trailingDelta())
+            .set("updated_at_ns", batch.timeNs())
             .set("from_price", RowBatch.optional(order.price(), OrderFollowingDecoder.priceNullValue()));
     }
 
@@ -123,7 +129,10 @@ final class OrderRows
             .set("last_price", order.lastPrice());
         // What waited has not been filled.
         begin(history, OrderStatus.NEW);
-        order(order.orderId()).set("status", OrderStatus.NEW.name()).set("triggered_at", batch.time());
+        order(order.orderId())
+            .set("status", OrderStatus.NEW.name())
+            .set("triggered_at", batch.time())
+            .set("triggered_at_ns", batch.timeNs());
     }
 
     /** The amount of earlier fills is not in the event; their quantity follows from what is. */
@@ -189,7 +198,9 @@ final class OrderRows
                 .set("replaces_order_id", order.replacedOrderId());
             begin(row, OrderStatus.NEW);
         }
-        own(current, order.accountId(), order.holdAssetId(), order.holdAmount());
+        own(current, order.accountId(), order.selfTradePrevention())
+            .set("hold_asset_id", order.holdAssetId())
+            .set("hold_amount", order.holdAmount());
         names.order(order.accountId(), clientOrderId, order.instrumentId(), order.orderId());
     }
 
@@ -226,12 +237,12 @@ final class OrderRows
         row.set("status", status.name()).set("cum_quantity", 0L).set("cum_quote_amount", 0L);
     }
 
-    private void own(final Row current, final long accountId, final int holdAssetId, final long holdAmount)
+    private Row own(final Row current, final long accountId, final SelfTradePrevention mode)
     {
-        current.set("user_id", accountId)
-            .set("hold_asset_id", holdAssetId)
-            .set("hold_amount", holdAmount)
-            .set("created_at", batch.time());
+        return current.set("user_id", accountId)
+            .set("self_trade_prevention", batch.word(mode))
+            .set("created_at", batch.time())
+            .set("created_at_ns", batch.timeNs());
     }
 
     private Row history(final long accountId, final long accountSeq, final long orderId, final String type)
@@ -249,6 +260,6 @@ final class OrderRows
 
     private Row order(final long orderId)
     {
-        return batch.mutable(Table.ORDERS, orderId, 0).set("order_id", orderId);
+        return batch.mutable(Table.ORDERS, orderId, 0).set("order_id", orderId).set("updated_at_ns", batch.timeNs());
     }
 }

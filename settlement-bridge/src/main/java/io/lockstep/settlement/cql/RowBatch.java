@@ -28,6 +28,7 @@ final class RowBatch
     private long immutableMicros;
     private long latestMicros;
     private Instant time;
+    private long timeNs;
 
     RowBatch(final LongSupplier wallClockMs)
     {
@@ -51,7 +52,8 @@ final class RowBatch
     {
         eventSeq = header.eventSeq();
         immutableMicros = Math.min(latestMicros, TimeUnit.NANOSECONDS.toMicros(header.clusterTimeNs()));
-        time = timeOf(header.clusterTimeNs());
+        timeNs = header.clusterTimeNs();
+        time = timeOf(timeNs);
     }
 
     long eventSeq()
@@ -62,6 +64,11 @@ final class RowBatch
     Instant time()
     {
         return time;
+    }
+
+    long timeNs()
+    {
+        return timeNs;
     }
 
     static Instant timeOf(final long timeNs)

@@ -58,7 +58,8 @@ public enum Table
         "display_quantity:bigint expire_at:timestamp hold_asset_id:int hold_amount:bigint status:text " +
         "close_reason:text cum_quantity:bigint cum_quote_amount:bigint leaves_quantity:bigint " +
         "replaces_order_id:bigint replaced_by_order_id:bigint event_seq:bigint created_at:timestamp " +
-        "triggered_at:timestamp updated_at:timestamp"),
+        "triggered_at:timestamp updated_at:timestamp self_trade_prevention:text pending_trailing_delta:int " +
+        "expire_at_ns:bigint created_at_ns:bigint triggered_at_ns:bigint updated_at_ns:bigint"),
     /** One row a list. */
     ORDER_LISTS(1, 1, "order_list_id:bigint user_id:bigint client_list_id:text instrument_id:int " +
         "contingency_type:text order_count:int event_seq:bigint created_at:timestamp"),
@@ -96,7 +97,7 @@ public enum Table
     HISTORY_PROGRESS(1, 1, "id:text since_seq:bigint since_at:timestamp event_seq:bigint"),
     /** One row an order that follows the price. */
     TRAILING_STOPS(1, 1, "order_id:bigint user_id:bigint instrument_id:int trailing_delta:int from_price:bigint " +
-        "event_seq:bigint updated_at:timestamp"),
+        "event_seq:bigint updated_at:timestamp updated_at_ns:bigint"),
     /** Mutable, one row. */
     SETTLEMENT_PROGRESS(1, 1, "id:text chain_id:text event_seq:bigint position:bigint chain_hash:text " +
         "nodes:text updated_at:timestamp");
