@@ -4,6 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.KeyRange;
+import io.lockstep.settlement.cql.RetentionLimit;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.kafka.KafkaSink;
 import org.agrona.CloseHelper;
@@ -133,6 +134,16 @@ public final class SettlementBridge implements AutoCloseable
         }
         final SettlementConfiguration configuration = CommandLine.configuration(
             "SettlementBridge", "Writes the cluster's events to Kafka and a CQL store until SIGTERM.", args);
+        try
+        {
+            RetentionLimit.requireAtStart(configuration);
+        }
+        catch (final ConfigurationException ex)
+        {
+            System.err.println(ex.getMessage());
+            flushLog();
+            System.exit(EXIT_USAGE);
+        }
         final CountDownLatch stop = new CountDownLatch(1);
         final CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() ->

@@ -320,7 +320,7 @@ public final class SettlementConfiguration
     public InetSocketAddress[] cqlContacts()
     {
         return values.get(CQL_CONTACT).stream()
-            .map((contact) -> new InetSocketAddress(contact.host(), contact.port()))
+            .flatMap((contact) -> contact.resolve().stream())
             .toArray(InetSocketAddress[]::new);
     }
 

@@ -1,6 +1,10 @@
 package io.lockstep.settings;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,6 +64,24 @@ public record Endpoint(String host, int port)
             members.add(id + "=" + endpoint);
         }
         return members.isEmpty() ? null : String.join(",", members);
+    }
+
+    /**
+     * Look the host up now.
+     *
+     * @return all its addresses; one unresolved address when it has none, so that an error can name it.
+     */
+    public List<InetSocketAddress> resolve()
+    {
+        try
+        {
+            return Arrays.stream(InetAddress.getAllByName(host))
+                .map((address) -> new InetSocketAddress(address, port)).toList();
+        }
+        catch (final UnknownHostException ex)
+        {
+            return List.of(InetSocketAddress.createUnresolved(host, port));
+        }
     }
 
     @Override

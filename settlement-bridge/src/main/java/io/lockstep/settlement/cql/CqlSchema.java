@@ -2,36 +2,57 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
+import io.lockstep.settlement.ConfigurationException;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.SinkHaltedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Applies {@code schema/trading.cql}. Stateless.
+ * Applies {@code schema/trading.cql}: creates missing tables and adds missing columns. A complete schema gets no DDL,
+ * and only a missing keyspace needs a permission outside the keyspace. Stateless.
  */
 public final class CqlSchema
 {
-    /** Version that this code writes. */
+    /** Version that this code writes. Added tables and columns do not change it. */
     public static final int VERSION = 4;
 
-    /** The keyspace and the table that tells the version. */
-    private static final int FIRST_STATEMENTS = 2;
+    private static final Logger LOG = LoggerFactory.getLogger(CqlSchema.class);
+    private static final String VERSION_TABLE = "schema_version";
+    /** Key of the row in schema_version that keeps other bridges out while the tables are dropped. */
+    private static final String DROPPING = "dropping";
+    /** Outlasts one DROP and its schema agreement. If the dropping bridge dies, the others take over after this. */
+    private static final long DROPPING_TTL_SECONDS = 4 * CqlSessions.DDL_TIMEOUT.toSeconds();
 
     private CqlSchema()
     {
     }
 
+    static String createKeyspace(final String keyspace, final String replication, final String options)
+    {
+        return ("CREATE KEYSPACE IF NOT EXISTS " + keyspace + " WITH replication = " + replication + " " +
+            options.strip()).strip();
+    }
+
     /**
      * @param configuration with keyspace, replication and options.
-     * @return the statements, in order.
+     * @return the statements that create the keyspace and then each table.
      */
     public static List<String> statements(final SettlementConfiguration configuration)
     {
@@ -52,58 +73,203 @@ public final class CqlSchema
     }
 
     /**
-     * Make what is missing; refuse a store that another version has made.
+     * @param configuration with the keyspace.
+     * @return all tables; schema_version is the first.
+     */
+    public static List<TableDefinition> tables(final SettlementConfiguration configuration)
+    {
+        return statements(configuration).stream().skip(1).map(TableDefinition::parse).toList();
+    }
+
+    /**
+     * Bring the schema up to date on every live node.
      *
      * @param session       connected.
      * @param configuration with keyspace, replication and options.
+     * @throws SinkHaltedException when the keyspace has another version, too few replicas, or cannot hold a retention.
      */
     static void apply(final CqlSession session, final SettlementConfiguration configuration)
     {
-        // The driver would read the whole schema again after each statement: once, at the end, is enough.
-        session.setSchemaMetadataEnabled(false);
-        try
+        final String keyspace = configuration.cqlKeyspace();
+        try (SchemaChanges changes = new SchemaChanges(session))
         {
-            applyAll(session, configuration);
+            final String versionTable = createVersionTable(session, changes, configuration);
+            final Map<String, Integer> versions = versions(session, keyspace);
+            if (versions.containsKey(DROPPING))
+            {
+                throw new IllegalStateException("a rebuild is dropping the tables of keyspace " + keyspace);
+            }
+            requireOwn(versions.getOrDefault(CqlSink.MAIN, VERSION), keyspace);
+            RetentionLimit.require(session, versionTable, configuration);
+            complete(session, changes, keyspace, tables(configuration));
+            if (!versions.containsKey(CqlSink.MAIN))
+            {
+                putVersion(session, keyspace, CqlSink.MAIN, 0);
+            }
         }
-        finally
+        catch (final ConfigurationException ex)
         {
-            session.setSchemaMetadataEnabled(null);
+            throw new SinkHaltedException(ex.getMessage());
         }
     }
 
-    private static void applyAll(final CqlSession session, final SettlementConfiguration configuration)
+    /** Creates the keyspace too if it is missing, and returns the table's qualified name. */
+    static String createVersionTable(
+        final CqlSession session, final SchemaChanges changes, final SettlementConfiguration configuration)
     {
-        final List<String> statements = statements(configuration);
-        run(session, statements.subList(0, FIRST_STATEMENTS));
-        final String table = configuration.cqlKeyspace() + ".schema_version";
-        final com.datastax.oss.driver.api.core.cql.Row row = session.execute(SimpleStatement.newInstance(
-            "SELECT version FROM " + table + " WHERE id = 'main'").setIdempotent(true)).one();
-        if (null != row)
+        final String keyspace = configuration.cqlKeyspace();
+        final Keyspaces keyspaces = new Keyspaces(session, changes, configuration);
+        if (!keyspaces.exists(keyspace))
         {
-            requireOwn(row.getInt(0), configuration.cqlKeyspace());
+            changes.awaitAgreement();
+            try
+            {
+                LOG.info("ran {}", keyspaces.create(keyspace));
+            }
+            catch (final UnauthorizedException ex)
+            {
+                throw new IllegalStateException("keyspace " + keyspace + " does not exist, and this user may not " +
+                    "create it: create it, and GRANT ALL PERMISSIONS ON KEYSPACE " + keyspace + " to the user", ex);
+            }
         }
-        run(session, statements.subList(FIRST_STATEMENTS, statements.size()));
-        if (null == row)
+        keyspaces.requireConfiguredDurability(keyspace);
+        complete(session, changes, keyspace, tables(configuration).subList(0, 1));
+        return keyspace + '.' + VERSION_TABLE;
+    }
+
+    private static void complete(
+        final CqlSession session,
+        final SchemaChanges changes,
+        final String keyspace,
+        final List<TableDefinition> tables)
+    {
+        final Predicate<Node> isComplete = (node) ->
         {
-            session.execute(SimpleStatement.newInstance(
-                "INSERT INTO " + table + " (id, version) VALUES ('main', " + VERSION + ")").setIdempotent(true));
+            final Map<String, Set<String>> columns = changes.columns(node, keyspace);
+            return tables.stream().allMatch(
+                (table) -> columns.getOrDefault(table.name(), Set.of()).containsAll(table.types().keySet()));
+        };
+        if (changes.liveNodes().stream().allMatch(isComplete))
+        {
+            return;
+        }
+        // A node that is still fetching the schema must not create a table a second time.
+        changes.awaitAgreement();
+        final Map<String, Set<String>> columns = changes.columns(changes.liveNodes().get(0), keyspace);
+        for (final TableDefinition table : tables)
+        {
+            if (columns.containsKey(table.name()))
+            {
+                addColumns(session, changes, keyspace, table, columns.get(table.name()));
+            }
+            else
+            {
+                LOG.info("creating table {}.{}", keyspace, table.name());
+                changes.run(table.statement());
+            }
+        }
+        changes.awaitOnEveryNode(isComplete);
+    }
+
+    /** ScyllaDB has no ADD IF NOT EXISTS. The loser of a race between two bridges fails, and opens again. */
+    private static void addColumns(
+        final CqlSession session,
+        final SchemaChanges changes,
+        final String keyspace,
+        final TableDefinition table,
+        final Set<String> present)
+    {
+        final List<String> added = new ArrayList<>();
+        table.types().forEach((column, type) ->
+        {
+            if (!present.contains(column))
+            {
+                putVersion(session, keyspace, table.name() + '.' + column, 0);
+                added.add(column + ' ' + type);
+            }
+        });
+        if (!added.isEmpty())
+        {
+            LOG.info("adding to table {}.{}: {}", keyspace, table.name(), added);
+            changes.run("ALTER TABLE " + keyspace + '.' + table.name() + " ADD (" + String.join(", ", added) + ")");
+        }
+    }
+
+    /**
+     * @param session  connected.
+     * @param keyspace of the tables.
+     * @return each {@code table.column} that an upgrade has added; it is null in rows from before that upgrade.
+     */
+    public static Set<String> addedColumns(final CqlSession session, final String keyspace)
+    {
+        return versions(session, keyspace).keySet().stream()
+            .filter((id) -> id.contains(".")).collect(Collectors.toSet());
+    }
+
+    private static Map<String, Integer> versions(final CqlSession session, final String keyspace)
+    {
+        final Map<String, Integer> versions = new HashMap<>();
+        PagedRows.all(session, SimpleStatement.newInstance(
+            "SELECT id, version FROM " + keyspace + '.' + VERSION_TABLE).setIdempotent(true))
+            .forEach((row) -> versions.put(row.getString(0), row.getInt(1)));
+        return versions;
+    }
+
+    private static void putVersion(
+        final CqlSession session, final String keyspace, final String id, final long ttlSeconds)
+    {
+        session.execute(SimpleStatement.newInstance("INSERT INTO " + keyspace + '.' + VERSION_TABLE +
+            " (id, version) VALUES (?, ?) USING TTL " + ttlSeconds, id, VERSION).setIdempotent(true));
+    }
+
+    /**
+     * Drop the bridge's tables. The keyspace stays, because dropping it would revoke the bridge's and the gateway's
+     * permissions. The progress goes before the rows, so an interrupted run never claims rows that are gone.
+     *
+     * @param session       connected.
+     * @param configuration with the keyspace.
+     */
+    static void dropTables(final CqlSession session, final SettlementConfiguration configuration)
+    {
+        final String keyspace = configuration.cqlKeyspace();
+        try (SchemaChanges changes = new SchemaChanges(session))
+        {
+            if (!new Keyspaces(session, changes, configuration).exists(keyspace))
+            {
+                return;
+            }
+            final List<TableDefinition> tables = tables(configuration);
+            complete(session, changes, keyspace, tables.subList(0, 1));
+            // The file lists the writer's fence and the progress first.
+            final List<String> names = new ArrayList<>(tables.stream().skip(1).map(TableDefinition::name).toList());
+            names.add(VERSION_TABLE);
+            for (final String name : names)
+            {
+                putVersion(session, keyspace, DROPPING, DROPPING_TTL_SECONDS);
+                LOG.info("dropping table {}.{}", keyspace, name);
+                changes.run("DROP TABLE IF EXISTS " + keyspace + '.' + name);
+            }
         }
     }
 
     /**
      * @param session       connected.
      * @param configuration with the keyspace.
-     * @return false when the keyspace is not there, or has lost its version.
+     * @return false when the tables are gone, or are being dropped or created.
      */
     static boolean exists(final CqlSession session, final SettlementConfiguration configuration)
     {
         try
         {
-            return null != session.execute(SimpleStatement.newInstance("SELECT version FROM " +
-                configuration.cqlKeyspace() + ".schema_version WHERE id = 'main'").setIdempotent(true)).one();
+            final Map<String, Integer> versions = versions(session, configuration.cqlKeyspace());
+            return versions.containsKey(CqlSink.MAIN) && !versions.containsKey(DROPPING);
         }
         catch (final QueryValidationException ex)
         {
+            if (!CqlSessions.isPermanent(ex))
+            {
+                throw ex;
+            }
             return false;
         }
     }
@@ -120,15 +286,6 @@ public final class CqlSchema
             throw new SinkHaltedException("the store's schema is version " + version + ", this bridge writes " +
                 VERSION + (version > VERSION ? ": it must be upgraded" :
                 ": drop the keyspace " + keyspace + " or name another; it is filled again from the first event"));
-        }
-    }
-
-    private static void run(final CqlSession session, final List<String> statements)
-    {
-        for (final String statement : statements)
-        {
-            session.execute(SimpleStatement.newInstance(statement)
-                .setIdempotent(true).setTimeout(CqlSessions.DDL_TIMEOUT));
         }
     }
 }

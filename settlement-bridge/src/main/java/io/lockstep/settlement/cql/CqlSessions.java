@@ -5,6 +5,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.StoreAccess;
@@ -19,6 +21,7 @@ import java.util.List;
 public final class CqlSessions
 {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final String SPECULATIVE_POLICY = "ConstantSpeculativeExecutionPolicy";
     static final Duration DDL_TIMEOUT = Duration.ofSeconds(30);
 
     private CqlSessions()
@@ -44,6 +47,13 @@ public final class CqlSessions
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, REQUEST_TIMEOUT)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, DDL_TIMEOUT)
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, DDL_TIMEOUT)
+                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_INTERVAL, Duration.ofMillis(50))
+                // A paused node keeps its connections open: route around it at once, and then mark it down.
+                .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
+                .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 3)
+                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(500))
+                .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, Duration.ofSeconds(3))
+                .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, REQUEST_TIMEOUT)
                 // The driver waits this long after each DDL statement; its default of 1 s adds up.
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(10))
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
@@ -76,6 +86,18 @@ public final class CqlSessions
         {
             throw new IllegalStateException("no session with the store: " + reason(ex), ex);
         }
+    }
+
+    /**
+     * Cassandra also answers "unauthorized" when its own read of the permissions times out or lacks a quorum.
+     *
+     * @param failure of a statement.
+     * @return whether the store has rejected the statement itself, so that a retry cannot succeed.
+     */
+    public static boolean isPermanent(final Throwable failure)
+    {
+        return failure instanceof QueryValidationException &&
+            !(failure instanceof UnauthorizedException && failure.getMessage().startsWith("Unable to perform"));
     }
 
     /** What the first node says, which the driver's own message has only at its end. */

@@ -154,8 +154,8 @@ public final class CqlSink implements EventSink
      */
     public static SinkPosition position(final CqlSession session, final String keyspace)
     {
-        return StoreProgress.position(session.execute(SimpleStatement.newInstance(
-            "SELECT * FROM " + keyspace + ".settlement_progress WHERE id = ?", MAIN).setIdempotent(true)).one());
+        return StoreProgress.position(PagedRows.one(session, SimpleStatement.newInstance(
+            "SELECT * FROM " + keyspace + ".settlement_progress WHERE id = ?", MAIN).setIdempotent(true)));
     }
 
     @Override
@@ -224,8 +224,7 @@ public final class CqlSink implements EventSink
     {
         try (CqlSession own = CqlSessions.open(configuration))
         {
-            own.execute(SimpleStatement.newInstance("DROP KEYSPACE IF EXISTS " + configuration.cqlKeyspace())
-                .setTimeout(CqlSessions.DDL_TIMEOUT));
+            CqlSchema.dropTables(own, configuration);
         }
     }
 

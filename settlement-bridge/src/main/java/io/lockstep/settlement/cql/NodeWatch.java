@@ -75,10 +75,10 @@ final class NodeWatch
         {
             if (NodeDistance.LOCAL == node.getDistance() && NodeState.UP == node.getState())
             {
-                generations.put(node.getHostId(), session.execute(SimpleStatement.newInstance(
+                generations.put(node.getHostId(), PagedRows.one(session, SimpleStatement.newInstance(
                     "SELECT gossip_generation FROM system.local WHERE key = 'local'")
                     .setNode(node).setTimeout(TIMEOUT).setIdempotent(true)
-                    .setConsistencyLevel(ConsistencyLevel.ONE)).one().getInt(0));
+                    .setConsistencyLevel(ConsistencyLevel.ONE)).getInt(0));
             }
         }
         return generations;

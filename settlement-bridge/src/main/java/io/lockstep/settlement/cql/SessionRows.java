@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** Reads rows of the store, many at a time. Single-threaded. */
 final class SessionRows implements StoredRows
@@ -55,21 +54,15 @@ final class SessionRows implements StoredRows
             .map((key) -> session.executeAsync(query(key).bind(key.values().toArray())).toCompletableFuture()).toList();
         for (int i = 0; i < keys.size(); i++)
         {
+            final Table table = keys.get(i).table();
             try
             {
-                // A key has few rows: all are on the first page.
-                for (final com.datastax.oss.driver.api.core.cql.Row stored : answers.get(i).join().currentPage())
-                {
-                    rows.add(row(keys.get(i).table(), stored));
-                }
+                PagedRows.forEach(answers.get(i), (stored) -> rows.add(row(table, stored)));
             }
-            catch (final CompletionException ex)
+            catch (final QueryValidationException ex)
             {
-                if (ex.getCause() instanceof QueryValidationException refusal)
-                {
-                    throw new SinkHaltedException("the store refuses a query: " + refusal.getMessage());
-                }
-                throw ex;
+                throw CqlSessions.isPermanent(ex) ?
+                    new SinkHaltedException("the store refuses a query: " + ex.getMessage()) : ex;
             }
         }
     }

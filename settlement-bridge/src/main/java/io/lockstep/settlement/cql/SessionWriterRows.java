@@ -24,10 +24,10 @@ final class SessionWriterRows implements WriterRows
     @Override
     public Writer read(final String id)
     {
-        final Row row = session.execute(SimpleStatement.newInstance(
+        final Row row = PagedRows.one(session, SimpleStatement.newInstance(
             "SELECT epoch, owner FROM " + table + " WHERE id = ?", id)
             .setIdempotent(true)
-            .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL)).one();
+            .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL));
         return null == row ? NONE : new Writer(row.getLong("epoch"), row.getString("owner"));
     }
 

@@ -2,7 +2,6 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Statement;
-import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.lockstep.settlement.SinkHaltedException;
 import io.lockstep.settlement.SinkStatus;
 import org.slf4j.Logger;
@@ -117,7 +116,7 @@ final class StatementRunner
     {
         if (null != failure)
         {
-            if (failure instanceof QueryValidationException)
+            if (CqlSessions.isPermanent(failure))
             {
                 fatal.set(failure);
             }
