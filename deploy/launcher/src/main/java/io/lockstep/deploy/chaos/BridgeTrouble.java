@@ -33,7 +33,7 @@ final class BridgeTrouble extends Trouble
 
     private final Exchange exchange;
     private final StoredEvents stored;
-    private final List<StoreTrouble> storeTroubles;
+    private final List<Trouble> storeTroubles;
     private final Random random;
     private final long[] batchesBefore = new long[Store.values().length];
     private final int[] missedLives = new int[batchesBefore.length];
@@ -43,7 +43,7 @@ final class BridgeTrouble extends Trouble
 
     /** @param storeTroubles in the order of {@link Store}. */
     BridgeTrouble(
-        final Exchange exchange, final StoredEvents stored, final List<StoreTrouble> storeTroubles,
+        final Exchange exchange, final StoredEvents stored, final List<Trouble> storeTroubles,
         final Random random, final Consumer<Fault> done)
     {
         super(done);

@@ -19,6 +19,24 @@ enum Fault
     DATABASE_KILLED,
     /** The database does not answer for a while. */
     DATABASE_ASLEEP,
+    /** One of several brokers is killed and comes back. */
+    BROKER_KILLED,
+    /** One of several brokers does not run for a while. */
+    BROKER_PAUSED,
+    /** One broker's replication as a follower is held back. */
+    BROKER_SLOW,
+    /** Every partition gets another leader. */
+    LEADERSHIP_MOVED,
+    /** A rolling restart of all brokers. */
+    BROKERS_RESTARTED,
+    /** One of several CQL nodes is killed and comes back. */
+    CQL_NODE_KILLED,
+    /** One of several CQL nodes does not run for a while. */
+    CQL_NODE_PAUSED,
+    /** One of several CQL nodes answers late. */
+    CQL_NODE_SLOW,
+    /** A rolling restart of all CQL nodes. */
+    CQL_NODES_RESTARTED,
     /** The leader is killed and comes back. */
     LEADER_KILLED,
     /** A follower is killed and comes back. */

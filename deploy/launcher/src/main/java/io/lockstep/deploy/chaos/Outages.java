@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** For how long clients had no answer, by fault. Used from one thread. */
+/** For how long a service was interrupted, by fault. Used from one thread. */
 final class Outages
 {
     private final Map<Fault, List<Long>> durationsMs = new EnumMap<>(Fault.class);
@@ -15,6 +15,11 @@ final class Outages
     void add(final Fault fault, final long durationMs)
     {
         durationsMs.computeIfAbsent(fault, (ignored) -> new ArrayList<>()).add(durationMs);
+    }
+
+    int count()
+    {
+        return durationsMs.values().stream().mapToInt(List::size).sum();
     }
 
     private static String line(final Fault fault, final List<Long> durationsMs)

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.parts.BridgeStatus;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
@@ -33,6 +34,7 @@ public final class SettlementChaos
     private final Progress progress;
     private final Random random;
     private final FaultCounts done = new FaultCounts();
+    private final Outages failovers = new Outages();
     private Damage damage = Damage.NOT_LOOKED_FOR;
 
     /**
@@ -75,14 +77,39 @@ public final class SettlementChaos
                 break;
             }
         }
+        if (failovers.count() > 0)
+        {
+            progress.say("settlement went on " + failovers.count() + " times while a replica was away; " +
+                "ms until it had (median, p99, most): " + failovers);
+        }
         progress.say(done + ": " + damage);
         return isWhole;
     }
 
     private void fail(final FaultNumbers numbers, final long deadline)
     {
+        final StoreLayout stores = instance.settings().stores();
+        try (RunningBrokers brokers = stores.isReplicated(Instance.KAFKA) ? new RunningBrokers(instance) : null;
+            RunningCqlNodes cqlNodes = stores.isReplicated(Instance.CASSANDRA) ? new RunningCqlNodes(instance) : null)
+        {
+            requireInSync(brokers, "brokers");
+            requireInSync(cqlNodes, "CQL nodes");
+            fail(new Replication(brokers, cqlNodes, failovers), numbers, deadline);
+        }
+    }
+
+    private static void requireInSync(final ReplicaSet replicas, final String name)
+    {
+        if (null != replicas && !Await.until(Await.PATIENCE_MS, replicas::isInSync))
+        {
+            throw new CommandFailure("the " + name + " do not get in sync");
+        }
+    }
+
+    private void fail(final Replication replication, final FaultNumbers numbers, final long deadline)
+    {
         final Exchange running = new RunningExchange(instance, exchange, progress::say);
-        final Troubles troubles = new Troubles(running, numbers, random, (fault) ->
+        final Troubles troubles = new Troubles(running, replication, numbers, random, (fault) ->
         {
             done.add(fault);
             progress.say(done.total() + ": " + fault.words());

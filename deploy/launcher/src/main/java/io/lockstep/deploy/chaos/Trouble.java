@@ -30,6 +30,7 @@ abstract class Trouble
     private Stage stage = Stage.WELL;
     private Fault fault;
     private long untilMs;
+    private long stepMs;
 
     Trouble(final Consumer<Fault> done)
     {
@@ -64,6 +65,12 @@ abstract class Trouble
         return faults.peek();
     }
 
+    /** @return the time of the present step. */
+    final long nowMs()
+    {
+        return stepMs;
+    }
+
     final boolean isWell()
     {
         return Stage.WELL == stage;
@@ -77,6 +84,7 @@ abstract class Trouble
      */
     final boolean step(final long nowMs)
     {
+        stepMs = nowMs;
         switch (stage)
         {
             case WELL ->

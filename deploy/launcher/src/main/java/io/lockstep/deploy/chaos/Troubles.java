@@ -1,6 +1,8 @@
 package io.lockstep.deploy.chaos;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -12,26 +14,42 @@ final class Troubles
 {
     private final StoredEvents stored;
     private final List<Trouble> all = new ArrayList<>();
+    private final BridgeTrouble bridge;
+    /** Not yet given to the bridge: they are spread over the faults of replicas, which take much longer. */
+    private final Deque<Fault> bridgeFaults;
+    private final int bridgeTotal;
+    private final int replicaTotal;
+    private int replicaDone;
 
     /**
-     * @param exchange whose parts are to fail.
-     * @param numbers  of faults.
-     * @param random   that decides what happens when.
-     * @param done     told of each fault after which all works again.
+     * @param exchange    whose parts are to fail.
+     * @param replication of its stores. In a replicated store only single replicas fail.
+     * @param numbers     of faults.
+     * @param random      that decides what happens when.
+     * @param done        told of each fault after which all works again.
      */
-    Troubles(final Exchange exchange, final FaultNumbers numbers, final Random random, final Consumer<Fault> done)
+    Troubles(
+        final Exchange exchange, final Replication replication, final FaultNumbers numbers, final Random random,
+        final Consumer<Fault> done)
     {
         stored = new StoredEvents(exchange);
+        final boolean hasBrokers = null != replication.brokers();
+        final boolean hasCqlNodes = null != replication.cqlNodes();
+        final Consumer<Fault> onReplica = done.andThen((fault) -> replicaDone++);
         // Each has its own random numbers, so that what happens to one does not depend on when the others are asked.
-        final StoreTrouble kafka = new StoreTrouble(Store.KAFKA, exchange, stored, next(random), done);
-        final StoreTrouble database = new StoreTrouble(Store.DATABASE, exchange, stored, next(random), done);
-        final BridgeTrouble bridge =
-            new BridgeTrouble(exchange, stored, List.of(kafka, database), next(random), done);
+        final Trouble kafka = hasBrokers ? new BrokerTrouble(replication, exchange, stored, next(random), onReplica) :
+            new StoreTrouble(Store.KAFKA, exchange, stored, next(random), done);
+        final Trouble database = hasCqlNodes ?
+            new CqlNodeTrouble(replication, exchange, stored, next(random), onReplica) :
+            new StoreTrouble(Store.DATABASE, exchange, stored, next(random), done);
+        bridge = new BridgeTrouble(exchange, stored, List.of(kafka, database), next(random), done);
         final LeaderTrouble leader = new LeaderTrouble(exchange, next(random), done);
         final WipeTrouble wipes = new WipeTrouble(exchange, stored, done);
-        kafka.expect(numbers.kafka(random));
-        database.expect(numbers.database(random));
-        bridge.expect(numbers.bridge(random));
+        kafka.expect(hasBrokers ? numbers.brokers(random) : numbers.kafka(random));
+        database.expect(hasCqlNodes ? numbers.cqlNodes(random) : numbers.database(random));
+        bridgeFaults = new ArrayDeque<>(numbers.bridge(random));
+        bridgeTotal = bridgeFaults.size();
+        replicaTotal = (hasBrokers ? numbers.kafkaFaults() : 0) + (hasCqlNodes ? numbers.databaseFaults() : 0);
         leader.expect(numbers.leader());
         wipes.expect(numbers.stored());
         all.addAll(List.of(kafka, database, leader, wipes, bridge));
@@ -51,6 +69,11 @@ final class Troubles
     boolean step(final long nowMs)
     {
         stored.look();
+        final long later = Math.max(0, replicaTotal - replicaDone - 1);
+        while (bridgeFaults.size() > bridgeTotal * later / Math.max(1, replicaTotal))
+        {
+            bridge.expect(List.of(bridgeFaults.remove()));
+        }
         boolean isBusy = false;
         for (final Trouble trouble : all)
         {
@@ -62,6 +85,7 @@ final class Troubles
     /** Begin no other fault. */
     void calmDown()
     {
+        bridgeFaults.clear();
         all.forEach(Trouble::calmDown);
     }
 }

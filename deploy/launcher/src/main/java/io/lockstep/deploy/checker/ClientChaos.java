@@ -10,9 +10,7 @@ import io.lockstep.deploy.parts.StatusPage;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
-import java.io.IOException;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,9 +86,10 @@ public final class ClientChaos
     /** The bridge runs for {@code balance.operations} alone, so there is no database and its sinks are paused. */
     private void start()
     {
-        writeSettings(Instance.NODE, "idle=park\nleader.timeout.ms=" + FaultInjector.LEADER_TIMEOUT_MS);
+        exchange.writeSettings(Instance.NODE, "idle=park\nleader.timeout.ms=" + FaultInjector.LEADER_TIMEOUT_MS);
         // A busy machine must not turn most orders away, and a restart needs no warm-up.
-        writeSettings(Instance.GATEWAY, "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
+        exchange.writeSettings(Instance.GATEWAY,
+            "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
         exchange.preferNone();
         exchange.startGatewayWith(QUICK_COMPILER);
         exchange.start(Instance.KAFKA);
@@ -106,19 +105,6 @@ public final class ClientChaos
             throw new CommandFailure("the bridge does not take operations; see " + instance.log(Instance.BRIDGE));
         }
         sinks.give("kafka", "pause", "chaos clients");
-    }
-
-    private void writeSettings(final String kind, final String text)
-    {
-        try
-        {
-            Files.createDirectories(instance.ownSettings(kind).getParent());
-            Files.writeString(instance.ownSettings(kind), text + '\n');
-        }
-        catch (final IOException ex)
-        {
-            throw new CommandFailure("cannot write " + instance.ownSettings(kind) + ": " + ex.getMessage(), ex);
-        }
     }
 
     private boolean runSeed(final long seed, final Markets markets, final Tally total)

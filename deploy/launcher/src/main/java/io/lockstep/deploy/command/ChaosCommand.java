@@ -4,6 +4,7 @@ import io.lockstep.deploy.chaos.ClusterChaos;
 import io.lockstep.deploy.chaos.ClusterFaults;
 import io.lockstep.deploy.chaos.FaultNumbers;
 import io.lockstep.deploy.chaos.Isolation;
+import io.lockstep.deploy.chaos.SecuredStores;
 import io.lockstep.deploy.chaos.SettlementChaos;
 import io.lockstep.deploy.checker.ClientChaos;
 import io.lockstep.deploy.instance.DirectoryTree;
@@ -13,6 +14,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.parts.ClassArchives;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.PidFile;
@@ -68,9 +70,16 @@ public final class ChaosCommand implements Runnable
             "Leaves nothing behind. Exit code 0 if nothing was lost, doubled or changed.")
     int settlement(
         @Option(names = "--short", description = "A few faults, in about two minutes.") final boolean isShort,
+        @Option(names = "--brokers", paramLabel = "N", defaultValue = "1",
+            description = "1 or 3. With 3, the topics have three replicas and single brokers fail: killed, paused, " +
+                "slow as a follower, leadership moved, a rolling restart. Default: ${DEFAULT-VALUE}") final int brokers,
+        @Option(names = "--cql-nodes", paramLabel = "N", defaultValue = "1",
+            description = "1 or 3. With 3, the keyspace has three replicas and single nodes fail: killed, paused, " +
+                "slow, a rolling restart. Default: ${DEFAULT-VALUE}") final int cqlNodes,
         @Option(names = "--rounds", paramLabel = "N", defaultValue = "" + ROUNDS,
             description = "Rounds of 20 bridge kills, 3 Kafka faults, 3 database faults and a leader kill; after " +
-                "every third, journal, topics and keyspace are emptied. Default: ${DEFAULT-VALUE}") final int rounds,
+                "every third, journal, topics and keyspace are emptied. With a replicated store: 6 faults of its " +
+                "replicas and a bridge kill. Default: ${DEFAULT-VALUE}") final int rounds,
         @Option(names = "--bridge-kills", paramLabel = "N", description = "So many, whatever the rounds.")
         final Integer bridgeKills,
         @Option(names = "--kafka-faults", paramLabel = "N", description = "The same.") final Integer kafkaFaults,
@@ -84,8 +93,8 @@ public final class ChaosCommand implements Runnable
             description = "Folder for the instance; must be new or empty. Default: deploy/target/chaos") final Path dir,
         @Mixin final PortOptions ports)
     {
-        final FaultNumbers rounded =
-            isShort ? FaultNumbers.SHORT : FaultNumbers.ofRounds(atLeast(1, "--rounds", rounds));
+        final StoreLayout stores = new StoreLayout(servers("--brokers", brokers), servers("--cql-nodes", cqlNodes));
+        final FaultNumbers rounded = usualFaults(isShort, rounds, stores);
         final FaultNumbers numbers = new FaultNumbers(
             given("--bridge-kills", bridgeKills, rounded.bridgeKills()),
             given("--kafka-faults", kafkaFaults, rounded.kafkaFaults()),
@@ -108,10 +117,15 @@ public final class ChaosCommand implements Runnable
         progress.say("seed " + chosen);
         progress.say("an exchange starts; its messages: " + own.log());
         final boolean isWhole = own.use(InstanceSettings.create(
-            ports.given() ? ports.layout(PortLayout.defaults()) : Ports.pickFree(), Profile.FAST).withMarket(chosen),
+            ports.given() ? ports.layout(PortLayout.defaults()) : Ports.pickFree(), Profile.FAST)
+            .withMarket(chosen).withStores(stores),
             (exchange) ->
             {
                 exchange.preferNone();
+                if (stores.isSecured())
+                {
+                    SecuredStores.start(instance, exchange, progress);
+                }
                 exchange.up(new TreeSet<>(instance.processNames()));
                 if (!isShort)
                 {
@@ -241,6 +255,27 @@ public final class ChaosCommand implements Runnable
         return own.use(InstanceSettings.create(
             ports.given() ? ports.layout(PortLayout.defaults()) : Ports.pickFree(), Profile.FAST),
             (exchange) -> new ClientChaos(instance, exchange, progress, isShort).run(chosen, seeds)) ? 0 : 1;
+    }
+
+    private int servers(final String option, final int value)
+    {
+        if (1 != value && StoreLayout.REPLICAS != value)
+        {
+            throw new ParameterException(
+                spec.commandLine(), option + ": must be 1 or " + StoreLayout.REPLICAS + ", not " + value);
+        }
+        return value;
+    }
+
+    private FaultNumbers usualFaults(final boolean isShort, final int rounds, final StoreLayout stores)
+    {
+        final boolean isSingle = StoreLayout.SINGLE.equals(stores);
+        if (isShort)
+        {
+            return isSingle ? FaultNumbers.SHORT : FaultNumbers.oneOfEach(stores);
+        }
+        atLeast(1, "--rounds", rounds);
+        return isSingle ? FaultNumbers.ofRounds(rounds) : FaultNumbers.ofRounds(rounds, stores);
     }
 
     private ClusterFaults faults(final boolean isShort, final Map<String, Integer> only)

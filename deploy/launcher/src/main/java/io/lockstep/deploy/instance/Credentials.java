@@ -39,6 +39,21 @@ public final class Credentials
     {
         createPrincipals(instance);
         createApiKeys(instance);
+        if (instance.exists() && instance.settings().stores().isSecured())
+        {
+            createStoreKeys(instance);
+        }
+    }
+
+    private void createStoreKeys(final Instance instance)
+    {
+        for (final StoreUser user : StoreUser.values())
+        {
+            if (!Files.exists(user.keyFile(instance)))
+            {
+                SecretFile.create(user.keyFile(instance), user.login() + ":" + hex(API_KEY_LENGTH) + "\n");
+            }
+        }
     }
 
     private void createPrincipals(final Instance instance)

@@ -130,7 +130,7 @@ public final class Instance
      */
     public List<String> processNames()
     {
-        final List<String> names = new ArrayList<>(STORES);
+        final List<String> names = new ArrayList<>(settings().stores().processes());
         for (int i = 0; i < settings().ports().nodes().size(); i++)
         {
             names.add(node(i));

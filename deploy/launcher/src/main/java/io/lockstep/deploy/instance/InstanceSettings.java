@@ -17,9 +17,11 @@ import java.util.Properties;
  * @param chainId        from which the hash chain of this exchange starts, 63 bits.
  * @param kafkaClusterId of the broker's storage.
  * @param marketSeed     from which the market's trading follows; empty for an exchange without one.
+ * @param stores         how many servers each store has.
  */
 public record InstanceSettings(
-    PortLayout ports, Profile profile, long chainId, String kafkaClusterId, OptionalLong marketSeed)
+    PortLayout ports, Profile profile, long chainId, String kafkaClusterId, OptionalLong marketSeed,
+    StoreLayout stores)
 {
     private static final String MARKET_SEED = "market.seed";
     private static final int MAX_PORT = 65_535;
@@ -64,7 +66,8 @@ public record InstanceSettings(
         // Kafka's tool would read a leading dash as an option.
         while (encode(clusterId).startsWith("-"));
         final long chainId = Math.max(1, random.nextLong() & Long.MAX_VALUE);
-        return new InstanceSettings(ports, profile, chainId, encode(clusterId), OptionalLong.empty());
+        return new InstanceSettings(ports, profile, chainId, encode(clusterId), OptionalLong.empty(),
+            StoreLayout.SINGLE);
     }
 
     /**
@@ -73,7 +76,12 @@ public record InstanceSettings(
      */
     public InstanceSettings withMarket(final long seed)
     {
-        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, OptionalLong.of(seed));
+        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, OptionalLong.of(seed), stores);
+    }
+
+    public InstanceSettings withStores(final StoreLayout layout)
+    {
+        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, marketSeed, layout);
     }
 
     /**
@@ -112,6 +120,7 @@ public record InstanceSettings(
     void writeTo(final Properties properties)
     {
         ports.writeTo(properties);
+        stores.writeTo(properties);
         properties.setProperty("profile", profile.toString());
         properties.setProperty("chain.id", Long.toString(chainId));
         properties.setProperty("kafka.cluster.id", kafkaClusterId);
@@ -126,6 +135,7 @@ public record InstanceSettings(
             Profile.valueOf(properties.getProperty("profile", "missing").toUpperCase(Locale.ROOT)),
             Long.parseLong(properties.getProperty("chain.id", "missing")),
             properties.getProperty("kafka.cluster.id", ""),
-            null == marketSeed ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(marketSeed)));
+            null == marketSeed ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(marketSeed)),
+            StoreLayout.readFrom(properties));
     }
 }

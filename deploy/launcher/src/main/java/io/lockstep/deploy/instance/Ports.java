@@ -53,9 +53,15 @@ public final class Ports
      */
     public static boolean isFree(final int port)
     {
+        return isFree("127.0.0.1", port);
+    }
+
+    /** The same for another loopback address. */
+    public static boolean isFree(final String host, final int port)
+    {
         try (ServerSocket tcp = new ServerSocket(); DatagramSocket udp = new DatagramSocket(null))
         {
-            final InetAddress loopback = InetAddress.getByAddress(new byte[]{127, 0, 0, 1});
+            final InetAddress loopback = InetAddress.getByName(host);
             tcp.setReuseAddress(true);
             tcp.bind(new InetSocketAddress(loopback, port));
             udp.bind(new InetSocketAddress(loopback, port));

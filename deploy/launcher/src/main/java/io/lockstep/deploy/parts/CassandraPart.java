@@ -2,6 +2,7 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
@@ -53,21 +54,24 @@ public final class CassandraPart
     }
 
     /**
+     * @param node from 1 on.
      * @return how to start it.
      */
-    public ProcessSpec spec()
+    public ProcessSpec spec(final int node)
     {
         final InstanceSettings settings = instance.settings();
-        final Path yaml = instance.config("cassandra.yaml");
-        final Path logback = instance.config("cassandra-logback.xml");
-        final Path data = instance.data(Instance.CASSANDRA);
+        final String name = StoreLayout.process(Instance.CASSANDRA, node);
+        final Path yaml = instance.config(name + ".yaml");
+        final Path logback = instance.config(name + "-logback.xml");
+        final Path data = instance.data(name);
         final List<Path> classpath = sources.serverClasspath(MODULE);
         final Path jamm = classpath.stream()
             .filter((jar) -> jar.getFileName().toString().startsWith("jamm-"))
             .findFirst()
             .orElseThrow(() -> new CommandFailure("the class path of Cassandra holds no jamm"));
-        final JavaCommand java = new JavaCommand(JavaHomes.cassandra(environment), instance, Instance.CASSANDRA)
-            .classesFrom(Cache.archives(sources, instance), Instance.CASSANDRA, ClassArchives.hasTimeToWrite())
+        final JavaCommand java = new JavaCommand(JavaHomes.cassandra(environment), instance, name)
+            .classesFrom(Cache.archives(sources, instance), Instance.CASSANDRA,
+                ClassArchives.isWrittenBy(settings.stores(), Instance.CASSANDRA, node))
             .options("-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent")
             .options("-XX:+UseTransparentHugePages")
             .lateCompiler()
@@ -83,20 +87,21 @@ public final class CassandraPart
                 "-Dcassandra-foreground=yes",
                 "-Dcassandra.ring_delay_ms=0",
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
-                "-Dcassandra.superuser_setup_delay_ms=0");
-        EXPORTS.forEach((name) -> java.options("--add-exports", name + "=ALL-UNNAMED"));
-        OPENS.forEach((name) -> java.options("--add-opens", name + "=ALL-UNNAMED"));
+                "-Dcassandra.superuser_setup_delay_ms=0")
+            .options(CassandraRing.options(settings.stores()));
+        EXPORTS.forEach((module) -> java.options("--add-exports", module + "=ALL-UNNAMED"));
+        OPENS.forEach((module) -> java.options("--add-opens", module + "=ALL-UNNAMED"));
         final List<String> command = new ArrayList<>(withoutMemoryLock());
         command.addAll(java.main(classpath, "org.apache.cassandra.service.CassandraDaemon"));
         return new ProcessSpec(
-            Instance.CASSANDRA,
+            name,
             command,
             instance.dir(),
-            instance.log(Instance.CASSANDRA),
+            instance.log(name),
             Integer.toString(settings.ports().cql()),
-            new CqlReadiness(settings.ports().cql()),
+            new CqlReadiness(StoreLayout.host(node), settings.ports().cql()),
             0,
-            () -> prepare(settings, yaml, logback, data),
+            () -> prepare(renderYaml(settings, node), yaml, logback, data),
             JavaCommand.SETTLEMENT_NICENESS);
     }
 
@@ -111,9 +116,9 @@ public final class CassandraPart
         return prefix;
     }
 
-    private static void prepare(final InstanceSettings settings, final Path yaml, final Path logback, final Path data)
+    private static void prepare(final String yamlText, final Path yaml, final Path logback, final Path data)
     {
-        TextFile.write(yaml, renderYaml(settings));
+        TextFile.write(yaml, yamlText);
         TextFile.write(logback, renderLogback());
         try
         {
@@ -129,9 +134,10 @@ public final class CassandraPart
      * Few threads: one without work looks for some all the time, and on two cores eight of each kind took so much that
      * half as many rows were written.
      */
-    static String renderYaml(final InstanceSettings settings)
+    static String renderYaml(final InstanceSettings settings, final int node)
     {
-        final int threads = Math.max(LEAST_THREADS, Runtime.getRuntime().availableProcessors() / 2);
+        final int threads = settings.stores().isReplicated(Instance.CASSANDRA) ? CassandraRing.THREADS :
+            Math.max(LEAST_THREADS, Runtime.getRuntime().availableProcessors() / 2);
         return """
             cluster_name: lockstep
             num_tokens: 1
@@ -140,11 +146,11 @@ public final class CassandraPart
             seed_provider:
               - class_name: org.apache.cassandra.locator.SimpleSeedProvider
                 parameters:
-                  - seeds: "127.0.0.1:%1$d"
-            listen_address: 127.0.0.1
+                  - seeds: "%5$s"
+            listen_address: %4$s
             storage_port: %1$d
             start_native_transport: true
-            rpc_address: 127.0.0.1
+            rpc_address: %4$s
             native_transport_port: %2$d
             auto_bootstrap: false
             auto_snapshot: false
@@ -166,7 +172,9 @@ public final class CassandraPart
             batch_size_warn_threshold: 128KiB
             batch_size_fail_threshold: 1MiB
             unlogged_batch_across_partitions_warn_threshold: 200
-            """.formatted(settings.ports().cqlStorage(), settings.ports().cql(), threads);
+            """.formatted(settings.ports().cqlStorage(), settings.ports().cql(), threads, StoreLayout.host(node),
+            settings.stores().addresses(Instance.CASSANDRA, settings.ports().cqlStorage())) +
+            CassandraRing.renderYaml(settings.stores(), node);
     }
 
     private static String renderLogback()

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.parts;
 
+import io.lockstep.deploy.instance.StoreLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -54,6 +55,12 @@ public final class ClassArchives
     {
         final OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
         return Boolean.getBoolean(ALWAYS) || machine.getSystemLoadAverage() < machine.getAvailableProcessors();
+    }
+
+    /** Replicas share one archive. The first writes it, and only in a run that is long enough to gain from it. */
+    static boolean isWrittenBy(final StoreLayout stores, final String store, final int replica)
+    {
+        return stores.isReplicated(store) ? 1 == replica && Boolean.getBoolean(ALWAYS) : hasTimeToWrite();
     }
 
     /**

@@ -17,10 +17,12 @@ final class CqlReadiness implements Readiness
     private static final int OPCODE_OFFSET = 4;
     private static final int SUPPORTED = 0x06;
 
+    private final String host;
     private final int port;
 
-    CqlReadiness(final int port)
+    CqlReadiness(final String host, final int port)
     {
+        this.host = host;
         this.port = port;
     }
 
@@ -29,7 +31,7 @@ final class CqlReadiness implements Readiness
     {
         try (Socket socket = new Socket())
         {
-            socket.connect(new InetSocketAddress("127.0.0.1", port), TIMEOUT_MS);
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
             socket.setSoTimeout(TIMEOUT_MS);
             socket.getOutputStream().write(OPTIONS_V4);
             final InputStream in = socket.getInputStream();

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import java.net.InetSocketAddress;
@@ -24,9 +25,21 @@ public final class CqlSessions
      */
     public static CqlSession open(final int port)
     {
+        return builder(port).build();
+    }
+
+    /** The same for a store that demands a logon. */
+    public static CqlSession open(final int port, final String user, final String password)
+    {
+        return builder(port).withAuthCredentials(user, password).build();
+    }
+
+    private static CqlSessionBuilder builder(final int port)
+    {
         final DriverConfigLoader config = DriverConfigLoader.programmaticBuilder()
             .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)
             .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, TIMEOUT)
+            .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1))
             .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
             .withString(DefaultDriverOption.PROTOCOL_VERSION, "V4")
             .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)
@@ -37,7 +50,6 @@ public final class CqlSessions
         return CqlSession.builder()
             .addContactPoint(new InetSocketAddress("127.0.0.1", port))
             .withLocalDatacenter("datacenter1")
-            .withConfigLoader(config)
-            .build();
+            .withConfigLoader(config);
     }
 }

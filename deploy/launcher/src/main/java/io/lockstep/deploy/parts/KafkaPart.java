@@ -2,6 +2,7 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A real Kafka broker (its own controller too) as a child process. Used from one thread.
@@ -20,6 +23,16 @@ import java.util.List;
 public final class KafkaPart
 {
     private static final String MODULE = "deploy/kafka";
+    /**
+     * Shorter waits than Kafka's defaults. A follower that lags still stays in the ISR for longer than the bridge's
+     * request timeout, and leadership returns to the preferred replica soon after a fault.
+     */
+    private static final String REPLICATION = """
+        replica.lag.time.max.ms=15000
+        replica.fetch.backoff.ms=500
+        replica.socket.timeout.ms=5000
+        leader.imbalance.check.interval.seconds=5
+        """;
 
     private final SourceTree sources;
     private final Instance instance;
@@ -35,61 +48,77 @@ public final class KafkaPart
     }
 
     /**
+     * @param broker id, from 1 on.
      * @return how to start it.
      */
-    public ProcessSpec spec()
+    public ProcessSpec spec(final int broker)
     {
         final InstanceSettings settings = instance.settings();
-        final Path config = instance.config("kafka.properties");
-        final JavaCommand java = new JavaCommand(JavaHomes.ours(), instance, Instance.KAFKA)
+        final String name = StoreLayout.process(Instance.KAFKA, broker);
+        final Path config = instance.config(name + ".properties");
+        final JavaCommand java = new JavaCommand(JavaHomes.ours(), instance, name)
             // As in Kafka's own scripts, a batch that expands beyond the heap fails its request and not the broker.
             .options("-Xms64m", "-Xmx256m", "-XX:-ExitOnOutOfMemoryError")
             .quickCompiler()
-            .classesFrom(Cache.archives(sources, instance), Instance.KAFKA, ClassArchives.hasTimeToWrite())
+            .classesFrom(Cache.archives(sources, instance), Instance.KAFKA,
+                ClassArchives.isWrittenBy(settings.stores(), Instance.KAFKA, broker))
             .options(logging());
         return new ProcessSpec(
-            Instance.KAFKA,
+            name,
             java.main(sources.serverClasspath(MODULE), "kafka.Kafka", config.toString()),
             instance.dir(),
-            instance.log(Instance.KAFKA),
+            instance.log(name),
             Integer.toString(settings.ports().kafka()),
-            new KafkaReadiness(settings.ports().kafka()),
+            new KafkaReadiness(instance, StoreLayout.host(broker), settings.ports().kafka()),
             0,
-            () -> prepare(settings, config),
+            () -> prepare(settings, broker, config, instance.data(name)),
             JavaCommand.SETTLEMENT_NICENESS);
     }
 
-    private void prepare(final InstanceSettings settings, final Path config)
+    private void prepare(final InstanceSettings settings, final int broker, final Path config, final Path data)
     {
-        TextFile.writeProperties(config, render(settings, instance.data(Instance.KAFKA)));
-        if (!Files.exists(instance.data(Instance.KAFKA).resolve("meta.properties")))
+        final String text = render(settings, broker, data);
+        if (settings.stores().isSecured())
+        {
+            TextFile.writeSecretProperties(config, text + KafkaLogon.renderBroker(instance, broker));
+        }
+        else
+        {
+            TextFile.writeProperties(config, text);
+        }
+        if (!Files.exists(data.resolve("meta.properties")))
         {
             format(settings, config);
         }
     }
 
-    static String render(final InstanceSettings settings, final Path data)
+    static String render(final InstanceSettings settings, final int broker, final Path data)
     {
-        final String client = "127.0.0.1:" + settings.ports().kafka();
-        final String controller = "127.0.0.1:" + settings.ports().kafkaController();
+        final int brokers = settings.stores().brokers();
+        final int controllerPort = settings.ports().kafkaController();
+        final String client = StoreLayout.host(broker) + ":" + settings.ports().kafka();
+        final String controller = StoreLayout.host(broker) + ":" + controllerPort;
+        final String voters = IntStream.rangeClosed(1, brokers)
+            .mapToObj((id) -> id + "@" + StoreLayout.host(id) + ":" + controllerPort).collect(Collectors.joining(","));
+        final String protocol = settings.stores().isSecured() ? "SASL_PLAINTEXT" : "PLAINTEXT";
         // A killed broker waits, when it comes back, for its own old session to end: keep that session short.
         return """
             process.roles=broker,controller
-            node.id=1
-            controller.quorum.voters=1@%2$s
-            listeners=PLAINTEXT://%1$s,CONTROLLER://%2$s
-            advertised.listeners=PLAINTEXT://%1$s
+            node.id=%4$d
+            controller.quorum.voters=%5$s
+            listeners=%6$s://%1$s,CONTROLLER://%2$s
+            advertised.listeners=%6$s://%1$s
             controller.listener.names=CONTROLLER
-            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+            listener.security.protocol.map=%6$s:%6$s,CONTROLLER:%6$s
             log.dirs=%3$s
             auto.create.topics.enable=false
-            offsets.topic.replication.factor=1
+            offsets.topic.replication.factor=%7$d
             offsets.topic.num.partitions=1
-            transaction.state.log.replication.factor=1
-            transaction.state.log.min.isr=1
+            transaction.state.log.replication.factor=%7$d
+            transaction.state.log.min.isr=%8$d
             transaction.state.log.num.partitions=1
-            share.coordinator.state.topic.replication.factor=1
-            share.coordinator.state.topic.min.isr=1
+            share.coordinator.state.topic.replication.factor=%7$d
+            share.coordinator.state.topic.min.isr=%8$d
             group.initial.rebalance.delay.ms=0
             num.network.threads=1
             num.io.threads=2
@@ -98,7 +127,8 @@ public final class KafkaPart
             log.cleaner.dedupe.buffer.size=2097152
             broker.session.timeout.ms=3000
             broker.heartbeat.interval.ms=500
-            """.formatted(client, controller, data);
+            """.formatted(client, controller, data, broker, voters, protocol, brokers, brokers / 2 + 1) +
+            (brokers > 1 ? REPLICATION : "");
     }
 
     private void format(final InstanceSettings settings, final Path config)

@@ -6,6 +6,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -14,6 +15,7 @@ import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -87,6 +89,17 @@ public final class LocalExchange
     }
 
     /**
+     * Have a kind of process read these properties after the usual ones, from its next start on.
+     *
+     * @param kind see {@link Instance#ownSettings}.
+     * @param text with one key a line; it replaces an earlier one.
+     */
+    public void writeSettings(final String kind, final String text)
+    {
+        TextFile.writeProperties(instance.ownSettings(kind), text);
+    }
+
+    /**
      * Set the instance up if it is new. Later only what no data and no running process depends on can be changed.
      *
      * @param wanted what the command line asked for; null for anything.
@@ -105,7 +118,7 @@ public final class LocalExchange
             requireChangeable(settings, wanted);
             save(new InstanceSettings(
                 wanted.ports(), wanted.profile(), settings.chainId(), settings.kafkaClusterId(),
-                wanted.marketSeed().isPresent() ? wanted.marketSeed() : settings.marketSeed()));
+                wanted.marketSeed().isPresent() ? wanted.marketSeed() : settings.marketSeed(), settings.stores()));
         }
         new Credentials().createMissing(instance);
     }
@@ -142,9 +155,15 @@ public final class LocalExchange
      */
     public boolean lacksPorts()
     {
-        final var ports = instance.settings().ports().byProcess();
-        return runningNames().isEmpty() && !instance.processNames().stream()
-            .flatMap((name) -> ports.get(name).stream()).allMatch(Ports::isFree);
+        return runningNames().isEmpty() &&
+            instance.processNames().stream().anyMatch((name) -> takenPort(name).isPresent());
+    }
+
+    private Optional<Integer> takenPort(final String name)
+    {
+        final String host = StoreLayout.host(StoreLayout.replicaOf(name));
+        return instance.settings().ports().byProcess().get(StoreLayout.storeOf(name)).stream()
+            .filter((port) -> !Ports.isFree(host, port)).findFirst();
     }
 
     /**
@@ -162,7 +181,7 @@ public final class LocalExchange
         final List<ProcessSpec> nodes = specs(missing, (name) -> name.startsWith(Instance.NODE));
         final List<ProcessSpec> gateway = specs(missing, Instance.GATEWAY::equals);
         final List<ProcessSpec> market = specs(missing, Instance.MARKET::equals);
-        final List<ProcessSpec> stores = specs(missing, Instance.STORES::contains);
+        final List<ProcessSpec> stores = specs(missing, instance.settings().stores().processes()::contains);
         final List<ProcessSpec> bridge = specs(missing, Instance.BRIDGE::equals);
         requireFreePorts(missing);
         PrometheusFile.write(instance, sources.monitoring());
@@ -216,10 +235,11 @@ public final class LocalExchange
     private ProcessSpec spec(final String name)
     {
         final ExchangeParts parts = new ExchangeParts(sources, instance);
-        return switch (name)
+        final int replica = StoreLayout.replicaOf(name);
+        return switch (StoreLayout.storeOf(name))
         {
-            case Instance.CASSANDRA -> new CassandraPart(sources, instance, System.getenv()).spec();
-            case Instance.KAFKA -> new KafkaPart(sources, instance).spec();
+            case Instance.CASSANDRA -> new CassandraPart(sources, instance, System.getenv()).spec(replica);
+            case Instance.KAFKA -> new KafkaPart(sources, instance).spec(replica);
             case Instance.BRIDGE -> parts.bridge();
             case Instance.GATEWAY -> parts.gateway(gatewayOptions);
             case Instance.MARKET -> parts.market();
@@ -238,19 +258,15 @@ public final class LocalExchange
 
     private void requireFreePorts(final List<String> missing)
     {
-        final var ports = instance.settings().ports().byProcess();
         for (final String name : missing)
         {
-            for (final int port : ports.get(name))
+            takenPort(name).ifPresent((port) ->
             {
-                if (!Ports.isFree(port))
-                {
-                    throw new CommandFailure("port " + port + ", which " + name + " needs, is taken " +
-                        "by another process (see: ss -lntup | grep " + port + "); " +
-                        (runningNames().isEmpty() ? "" : "stop the exchange, then ") +
-                        "choose others with --ports-from N or --free-ports");
-                }
-            }
+                throw new CommandFailure("port " + port + ", which " + name + " needs, is taken " +
+                    "by another process (see: ss -lntup | grep " + port + "); " +
+                    (runningNames().isEmpty() ? "" : "stop the exchange, then ") +
+                    "choose others with --ports-from N or --free-ports");
+            });
         }
     }
 
@@ -294,6 +310,10 @@ public final class LocalExchange
         {
             clean &= supervisor.stop(name, STOP_TIMEOUT_MS);
         }
+        // Replicas are killed: the last broker would wait in vain for a controller quorum to let it go.
+        final StoreLayout stores = instance.settings().stores();
+        Instance.STORES.stream().filter(stores::isReplicated).map(stores::processes).flatMap(List::stream)
+            .forEach(supervisor::kill);
         // Neither needs the other to end.
         for (final String name : Instance.STORES.stream().filter(supervisor::signal).toList())
         {

@@ -2,6 +2,7 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Readiness;
 import io.lockstep.deploy.process.Supervisor;
 import java.util.ArrayList;
@@ -68,11 +69,11 @@ public final class SystemStatus
         {
             final int port = port(name, ports);
             final OptionalLong pid = supervisor.livePid(name);
-            final boolean ours = !Instance.CASSANDRA.equals(name) && !Instance.KAFKA.equals(name);
+            final boolean ours = !isStore(name);
             // A process that crashed leaves its pid file; one that was left out has none.
             final boolean wanted = !isUp || !canBeLeftOut(name) || supervisor.pidFile(name).exists();
             final String reason = !wanted ? "left out" :
-                pid.isEmpty() ? "not running" : readiness(name, port).reasonNotReady();
+                pid.isEmpty() ? "not running" : readiness(instance, name, port).reasonNotReady();
             final Map<String, Object> page = pid.isPresent() && ours ?
                 Json.object(StatusPage.get(port, "/status")) : Map.of();
             entries.add(new Entry(name, pid.orElse(0), port, reason, page, wanted));
@@ -81,12 +82,17 @@ public final class SystemStatus
 
     private static boolean canBeLeftOut(final String name)
     {
-        return Instance.STORES.contains(name) || Instance.BRIDGE.equals(name);
+        return isStore(name) || Instance.BRIDGE.equals(name);
+    }
+
+    private static boolean isStore(final String name)
+    {
+        return Instance.STORES.contains(StoreLayout.storeOf(name));
     }
 
     private static int port(final String name, final PortLayout ports)
     {
-        return switch (name)
+        return switch (StoreLayout.storeOf(name))
         {
             case Instance.CASSANDRA -> ports.cql();
             case Instance.KAFKA -> ports.kafka();
@@ -97,13 +103,14 @@ public final class SystemStatus
         };
     }
 
-    private static Readiness readiness(final String name, final int port)
+    private static Readiness readiness(final Instance instance, final String name, final int port)
     {
-        return switch (name)
+        final String host = StoreLayout.host(StoreLayout.replicaOf(name));
+        return switch (StoreLayout.storeOf(name))
         {
-            case Instance.CASSANDRA -> new CqlReadiness(port);
-            case Instance.KAFKA -> new KafkaReadiness(port);
-            default -> new HttpReadiness("127.0.0.1", port);
+            case Instance.CASSANDRA -> new CqlReadiness(host, port);
+            case Instance.KAFKA -> new KafkaReadiness(instance, host, port);
+            default -> new HttpReadiness(host, port);
         };
     }
 

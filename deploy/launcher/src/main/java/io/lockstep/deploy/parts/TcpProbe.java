@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /**
- * Looks whether a port of the loopback address accepts connections. Stateless; any thread.
+ * Looks whether a port of a loopback address accepts connections. Stateless; any thread.
  */
 final class TcpProbe
 {
@@ -15,11 +15,11 @@ final class TcpProbe
     {
     }
 
-    static boolean accepts(final int port)
+    static boolean accepts(final String host, final int port)
     {
         try (Socket socket = new Socket())
         {
-            socket.connect(new InetSocketAddress("127.0.0.1", port), TIMEOUT_MS);
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
             return true;
         }
         catch (final IOException ex)

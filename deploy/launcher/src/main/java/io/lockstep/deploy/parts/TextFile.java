@@ -1,5 +1,7 @@
 package io.lockstep.deploy.parts;
 
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,6 +54,18 @@ final class TextFile
      */
     static void writeProperties(final Path file, final String text)
     {
+        write(file, escape(text));
+    }
+
+    /** The same for properties with passwords, which only their owner may read. */
+    static void writeSecretProperties(final Path file, final String text)
+    {
+        DirectoryTree.delete(file);
+        SecretFile.create(file, escape(text));
+    }
+
+    private static String escape(final String text)
+    {
         final StringBuilder escaped = new StringBuilder();
         for (final char each : text.toCharArray())
         {
@@ -68,7 +82,7 @@ final class TextFile
                 escaped.append(each);
             }
         }
-        write(file, escaped.toString());
+        return escaped.toString();
     }
 
     static void write(final Path file, final String text)

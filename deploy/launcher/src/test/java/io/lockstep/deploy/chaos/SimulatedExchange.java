@@ -1,22 +1,24 @@
 package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.StoreLayout;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
 /**
- * An exchange with an event a step. A bridge takes a few steps to start. Then it writes to each store that answers, and
- * dies at the point that it was told.
+ * An exchange with an event a step. A bridge takes a few steps to start. Then it writes to each store of which a
+ * majority answers, and dies at the point that it was told.
  */
 final class SimulatedExchange implements Exchange
 {
     private static final int STEPS_TO_START = 5;
 
-    private final Set<String> running = new HashSet<>(
-        Set.of(Instance.BRIDGE, Instance.KAFKA, Instance.CASSANDRA, Instance.node(0), Instance.node(1)));
+    private final StoreLayout stores;
+    private final Set<String> running = new HashSet<>(Set.of(Instance.BRIDGE, Instance.node(0), Instance.node(1)));
     private final Set<String> asleep = new HashSet<>();
     private final Set<Store> toEmpty = EnumSet.noneOf(Store.class);
     private final long[] storedSeqs = {1, 1};
@@ -26,6 +28,31 @@ final class SimulatedExchange implements Exchange
     private int exitCode;
     private int mostAway;
     private boolean isBroken;
+    private boolean needsAllReplicas;
+
+    SimulatedExchange(final StoreLayout stores)
+    {
+        this.stores = stores;
+        running.addAll(stores.processes());
+    }
+
+    /** From now on a store takes nothing while any of its replicas is away. */
+    void needAllReplicas()
+    {
+        needsAllReplicas = true;
+    }
+
+    boolean answers(final String process)
+    {
+        return running.contains(process) && !asleep.contains(process);
+    }
+
+    private boolean isAvailable(final Store store)
+    {
+        final List<String> replicas = stores.processes(store.process());
+        final int needed = needsAllReplicas ? replicas.size() : replicas.size() / 2 + 1;
+        return replicas.stream().filter(this::answers).count() >= needed;
+    }
 
     /** From now on the bridge ends by itself whenever it is started. */
     void breakBridge()
@@ -40,7 +67,7 @@ final class SimulatedExchange implements Exchange
         int away = running.contains(Instance.BRIDGE) ? 0 : 1;
         for (final Store store : Store.values())
         {
-            if (!running.contains(store.process()) || asleep.contains(store.process()))
+            if (!isAvailable(store))
             {
                 away++;
             }
@@ -64,7 +91,7 @@ final class SimulatedExchange implements Exchange
     private void end(final String process, final int code)
     {
         running.remove(process);
-        exitCode = code;
+        exitCode = Instance.BRIDGE.equals(process) ? code : exitCode;
     }
 
     /** @return how many of bridge and stores were away at once. */
@@ -75,7 +102,7 @@ final class SimulatedExchange implements Exchange
 
     boolean isWhole()
     {
-        return 5 == running.size() && asleep.isEmpty() && toEmpty.isEmpty();
+        return 3 + stores.processes().size() == running.size() && asleep.isEmpty() && toEmpty.isEmpty();
     }
 
     @Override

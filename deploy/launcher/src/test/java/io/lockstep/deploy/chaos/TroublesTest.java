@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -13,13 +14,13 @@ class TroublesTest
     private static final int STEP_MS = 150;
     private static final int MAX_STEPS = 1_000_000;
 
-    private final SimulatedExchange exchange = new SimulatedExchange();
+    private final SimulatedExchange exchange = new SimulatedExchange(StoreLayout.SINGLE);
     private final FaultCounts done = new FaultCounts();
     private long nowMs;
 
     private Troubles troubles(final FaultNumbers numbers, final long seed)
     {
-        return new Troubles(exchange, numbers, new Random(seed), done::add);
+        return new Troubles(exchange, Replication.none(), numbers, new Random(seed), done::add);
     }
 
     private boolean step(final Troubles troubles)

@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.instance.StoreLayout;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
 
 class ConfigurationTest
 {
@@ -84,10 +88,29 @@ class ConfigurationTest
     @Test
     void shouldLetKafkaCreateNoTopicByItself() throws IOException
     {
-        final Properties kafka = load(KafkaPart.render(settings, Path.of("/srv/exchange/data/kafka")));
+        final Properties kafka = load(KafkaPart.render(settings, 1, Path.of("/srv/exchange/data/kafka")));
         assertEquals("false", kafka.getProperty("auto.create.topics.enable"));
         assertEquals("PLAINTEXT://127.0.0.1:9093,CONTROLLER://127.0.0.1:9094", kafka.getProperty("listeners"));
         assertEquals("/srv/exchange/data/kafka", kafka.getProperty("log.dirs"));
+    }
+
+    @Test
+    void shouldGiveEachReplicaALoopbackAddressOfItsOwn() throws IOException
+    {
+        final InstanceSettings three = settings.withStores(new StoreLayout(3, 3));
+        assertEquals(List.of("cassandra", "cassandra2", "cassandra3", "kafka", "kafka2", "kafka3"),
+            three.stores().processes());
+
+        final Properties kafka = load(KafkaPart.render(three, StoreLayout.replicaOf("kafka2"), Path.of("/srv/k")));
+        assertEquals("SASL_PLAINTEXT://127.0.0.2:9093,CONTROLLER://127.0.0.2:9094", kafka.getProperty("listeners"));
+        assertEquals(
+            "1@127.0.0.1:9094,2@127.0.0.2:9094,3@127.0.0.3:9094", kafka.getProperty("controller.quorum.voters"));
+        assertEquals("3", kafka.getProperty("transaction.state.log.replication.factor"));
+
+        final Map<String, Object> yaml = new Yaml().load(CassandraPart.renderYaml(three, 3));
+        assertEquals("127.0.0.3", yaml.get("listen_address"));
+        assertEquals("127.0.0.3", yaml.get("rpc_address"));
+        assertEquals("CassandraAuthorizer", yaml.get("authorizer"));
     }
 
     @Test

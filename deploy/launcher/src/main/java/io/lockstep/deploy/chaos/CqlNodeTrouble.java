@@ -1,0 +1,78 @@
+package io.lockstep.deploy.chaos;
+
+import java.util.Random;
+import java.util.function.Consumer;
+
+/**
+ * The faults of single CQL nodes. A slow node runs for one step between short pauses. It answers late, often after a
+ * coordinator's timeout, but no failure detector takes it for dead.
+ */
+final class CqlNodeTrouble extends ReplicaTrouble
+{
+    private static final int MIN_SLOW_MS = 4_000;
+    private static final int MAX_SLOW_MS = 10_000;
+    /** Cassandra's write timeout is 2 s. */
+    private static final int MAX_DELAY_MS = 3_000;
+
+    /** The number of pauses depends on timing, so they must not draw from the faults' random numbers. */
+    private Random delays;
+    private String slow;
+    private boolean isFrozen;
+    private long thawAtMs;
+
+    CqlNodeTrouble(
+        final Replication replication, final Exchange exchange, final StoredEvents stored, final Random random,
+        final Consumer<Fault> done)
+    {
+        super(Store.DATABASE, replication.cqlNodes(), exchange, stored, replication.failovers(), random, done);
+    }
+
+    @Override
+    Outage outage(final Fault which)
+    {
+        return switch (which)
+        {
+            case CQL_NODE_KILLED -> Outage.KILL;
+            case CQL_NODE_PAUSED -> Outage.PAUSE;
+            case CQL_NODES_RESTARTED -> Outage.ROLLING_RESTART;
+            default -> Outage.OTHER;
+        };
+    }
+
+    @Override
+    long beginOther(final Fault which)
+    {
+        slow = anyReplica();
+        delays = new Random(random.nextLong());
+        awaitProof(slow);
+        continueOther();
+        return MIN_SLOW_MS + random.nextInt(MAX_SLOW_MS - MIN_SLOW_MS);
+    }
+
+    @Override
+    void continueOther()
+    {
+        if (!isFrozen)
+        {
+            exchange.freeze(slow);
+            isFrozen = true;
+            thawAtMs = nowMs() + delays.nextInt(MAX_DELAY_MS);
+        }
+        else if (nowMs() >= thawAtMs)
+        {
+            thaw();
+        }
+    }
+
+    @Override
+    void endOther(final Fault which)
+    {
+        thaw();
+    }
+
+    private void thaw()
+    {
+        exchange.thaw(slow);
+        isFrozen = false;
+    }
+}

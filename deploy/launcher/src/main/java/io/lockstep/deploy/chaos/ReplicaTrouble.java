@@ -1,0 +1,241 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.process.CommandFailure;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * One replica of a store fails at a time. It stays away until the bridge has written to the store without it, and the
+ * next fault waits until all replicas are in sync. Subclasses add the faults that are particular to their store.
+ */
+abstract class ReplicaTrouble extends Trouble
+{
+    /** How a replica is taken away. */
+    enum Outage
+    {
+        KILL, PAUSE, ROLLING_RESTART, OTHER
+    }
+
+    private static final long GOES_ON_WITHIN_MS = TimeUnit.MINUTES.toMillis(3);
+    private static final long RETURNS_WITHIN_MS = TimeUnit.MINUTES.toMillis(10);
+    /** The first batch that is seen may have been acknowledged before the fault. */
+    private static final int BATCHES_AS_PROOF = 2;
+    private static final int MAX_BRIEF_PAUSE_MS = 4_000;
+
+    final Exchange exchange;
+    final Random random;
+    private final Store store;
+    private final ReplicaSet replicas;
+    private final StoredEvents stored;
+    private final Outages failovers;
+    private final Deque<String> toRestart = new ArrayDeque<>();
+    private String victim;
+    private boolean isAway;
+    private boolean isStopping;
+    private boolean awaitsProof;
+    private long sinceMs;
+    private long batchesBefore;
+    private int pauses;
+
+    ReplicaTrouble(
+        final Store store, final ReplicaSet replicas, final Exchange exchange, final StoredEvents stored,
+        final Outages failovers, final Random random, final Consumer<Fault> done)
+    {
+        super(done);
+        this.store = store;
+        this.replicas = replicas;
+        this.exchange = exchange;
+        this.stored = stored;
+        this.failovers = failovers;
+        this.random = random;
+    }
+
+    abstract Outage outage(Fault which);
+
+    /** @return for how many milliseconds at least the fault lasts. */
+    abstract long beginOther(Fault which);
+
+    abstract void endOther(Fault which);
+
+    /** Called at each step while such a fault lasts. */
+    void continueOther()
+    {
+    }
+
+    final String anyReplica()
+    {
+        return replicas.processes().get(random.nextInt(replicas.processes().size()));
+    }
+
+    /** Let the present fault last until the store has taken batches in spite of it. */
+    final void awaitProof(final String replica)
+    {
+        victim = replica;
+        awaitsProof = true;
+        sinceMs = nowMs();
+        batchesBefore = stored.batches(store);
+    }
+
+    @Override
+    final long begin(final Fault which)
+    {
+        isAway = true;
+        switch (outage(which))
+        {
+            case KILL ->
+            {
+                awaitProof(anyReplica());
+                exchange.kill(victim);
+                return 0;
+            }
+            case PAUSE ->
+            {
+                return pause();
+            }
+            case ROLLING_RESTART ->
+            {
+                final List<String> order = new ArrayList<>(replicas.processes());
+                Collections.shuffle(order, random);
+                toRestart.addAll(order);
+                stopNext();
+                return 0;
+            }
+            default ->
+            {
+                return beginOther(which);
+            }
+        }
+    }
+
+    /** Every second pause is as brief as a garbage collection: the replica wakes in the middle of the failover. */
+    private long pause()
+    {
+        victim = anyReplica();
+        exchange.freeze(victim);
+        if (0 == ++pauses % 2)
+        {
+            return random.nextInt(MAX_BRIEF_PAUSE_MS);
+        }
+        awaitProof(victim);
+        return 0;
+    }
+
+    private void stopNext()
+    {
+        victim = toRestart.remove();
+        exchange.stop(victim);
+        isAway = true;
+        isStopping = true;
+        sinceMs = nowMs();
+    }
+
+    @Override
+    final boolean isOver(final Fault which, final boolean isDue)
+    {
+        return switch (outage(which))
+        {
+            case ROLLING_RESTART -> isLastStopped(which);
+            case OTHER ->
+            {
+                continueOther();
+                yield hasGoneOn(which) && isDue;
+            }
+            default -> hasGoneOn(which) && isDue;
+        };
+    }
+
+    /** Advances a rolling restart. The start of the last replica is left to {@link #end}. */
+    private boolean isLastStopped(final Fault which)
+    {
+        if (!isAway)
+        {
+            requireWithin(RETURNS_WITHIN_MS, victim + " is not in sync", which);
+            if (isWhole(which))
+            {
+                stopNext();
+            }
+        }
+        else if (isStopping)
+        {
+            requireWithin(RETURNS_WITHIN_MS, victim + " has not stopped", which);
+            isStopping = exchange.isRunning(victim);
+            if (!isStopping)
+            {
+                awaitProof(victim);
+            }
+        }
+        else if (hasGoneOn(which))
+        {
+            if (toRestart.isEmpty())
+            {
+                return true;
+            }
+            exchange.start(victim);
+            isAway = false;
+            sinceMs = nowMs();
+        }
+        return false;
+    }
+
+    private boolean hasGoneOn(final Fault which)
+    {
+        if (!awaitsProof)
+        {
+            return true;
+        }
+        if (stored.batches(store) < batchesBefore + BATCHES_AS_PROOF)
+        {
+            requireWithin(GOES_ON_WITHIN_MS, "settlement has not gone on without " + victim, which);
+            return false;
+        }
+        awaitsProof = false;
+        failovers.add(which, nowMs() - sinceMs);
+        return true;
+    }
+
+    private void requireWithin(final long limitMs, final String complaint, final Fault which)
+    {
+        if (nowMs() - sinceMs > limitMs)
+        {
+            throw new CommandFailure(
+                complaint + " within " + TimeUnit.MILLISECONDS.toMinutes(limitMs) + " minutes: " + which.words());
+        }
+    }
+
+    @Override
+    final Fault end(final Fault which, final long nowMs)
+    {
+        switch (outage(which))
+        {
+            case KILL, ROLLING_RESTART -> exchange.start(victim);
+            case PAUSE -> exchange.thaw(victim);
+            default -> endOther(which);
+        }
+        batchesBefore = stored.batches(store);
+        return which;
+    }
+
+    @Override
+    final boolean hasRecovered(final Fault which, final long nowMs)
+    {
+        return isWhole(which) && stored.batches(store) > batchesBefore;
+    }
+
+    private boolean isWhole(final Fault which)
+    {
+        for (final String process : replicas.processes())
+        {
+            if (!exchange.isRunning(process))
+            {
+                throw new CommandFailure(process + " has ended by itself after: " + which.words());
+            }
+        }
+        return replicas.isInSync();
+    }
+}

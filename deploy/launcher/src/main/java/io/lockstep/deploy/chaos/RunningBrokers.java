@@ -1,0 +1,157 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.instance.StoreUser;
+import io.lockstep.deploy.parts.KafkaLogon;
+import io.lockstep.deploy.process.CommandFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+
+/** The brokers of an instance on this machine, as an operator reaches them. */
+final class RunningBrokers implements BrokerSet, AutoCloseable
+{
+    private static final TopicPartition LEASE = new TopicPartition(KafkaPermissions.LEASE_TOPIC, 0);
+
+    private final List<String> processes;
+    private final Admin admin;
+
+    RunningBrokers(final Instance instance)
+    {
+        processes = instance.settings().stores().processes(Instance.KAFKA);
+        admin = KafkaLogon.admin(instance, KafkaPermissions.bootstrap(instance.settings()), StoreUser.OPERATOR);
+    }
+
+    @Override
+    public List<String> processes()
+    {
+        return processes;
+    }
+
+    @Override
+    public boolean isInSync()
+    {
+        try
+        {
+            final Map<TopicPartition, TopicPartitionInfo> partitions = partitions();
+            return partitions.containsKey(LEASE) && partitions.values().stream()
+                .allMatch((partition) -> null != partition.leader() && partition.isr().size() == processes.size());
+        }
+        catch (final ExecutionException ex)
+        {
+            return false;
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure("interrupted", ex);
+        }
+    }
+
+    private Map<TopicPartition, TopicPartitionInfo> partitions() throws ExecutionException, InterruptedException
+    {
+        final Map<TopicPartition, TopicPartitionInfo> partitions = new HashMap<>();
+        admin.describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get())
+            .allTopicNames().get().forEach((name, topic) -> topic.partitions().forEach((partition) ->
+                partitions.put(new TopicPartition(name, partition.partition()), partition)));
+        return partitions;
+    }
+
+    private static int leader(final TopicPartitionInfo partition)
+    {
+        if (null == partition.leader() || partition.leader().isEmpty())
+        {
+            throw new IllegalStateException("a partition has no leader: " + partition);
+        }
+        return partition.leader().id();
+    }
+
+    @Override
+    public String leaseLeader()
+    {
+        return StoreLayout.process(
+            Instance.KAFKA, StoreCall.retried("find the lease's leader", () -> leader(partitions().get(LEASE))));
+    }
+
+    @Override
+    public void holdBack(final String process)
+    {
+        StoreCall.retried("hold back " + process, () -> admin.createAcls(List.of(noFetch(process))).all().get());
+    }
+
+    @Override
+    public void release(final String process)
+    {
+        StoreCall.retried("release " + process, () ->
+            admin.deleteAcls(List.of(noFetch(process).toFilter())).all().get());
+    }
+
+    /**
+     * Leaders reject the follower's fetches, and it retries them. Kafka's replication throttle would not do: it exempts
+     * replicas in the ISR. The broker's heartbeats go to the controllers under another name.
+     */
+    private static AclBinding noFetch(final String process)
+    {
+        return new AclBinding(KafkaPermissions.CLUSTER, new AccessControlEntry(
+            "User:" + KafkaLogon.brokerLogin(StoreLayout.replicaOf(process)), "*", AclOperation.CLUSTER_ACTION,
+            AclPermissionType.DENY));
+    }
+
+    @Override
+    public void moveLeadership()
+    {
+        final Map<TopicPartition, Optional<NewPartitionReassignment>> orders =
+            StoreCall.retried("find the leaders", this::rotatedReplicas);
+        StoreCall.retried("reassign partitions", () -> admin.alterPartitionReassignments(orders).all().get());
+        StoreCall.retried("move leadership", () ->
+        {
+            admin.electLeaders(ElectionType.PREFERRED, orders.keySet()).partitions().get();
+            final Map<TopicPartition, TopicPartitionInfo> partitions = partitions();
+            orders.forEach((partition, order) ->
+            {
+                if (leader(partitions.get(partition)) != order.orElseThrow().targetReplicas().get(0))
+                {
+                    throw new IllegalStateException(partition + " is not led by its preferred replica");
+                }
+            });
+            return partitions;
+        });
+    }
+
+    /** The replica after the present leader becomes the preferred one. */
+    private Map<TopicPartition, Optional<NewPartitionReassignment>> rotatedReplicas()
+        throws ExecutionException, InterruptedException
+    {
+        final Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
+        partitions().forEach((partition, info) ->
+        {
+            final List<Integer> replicas = new ArrayList<>(info.replicas().stream().map(Node::id).toList());
+            Collections.rotate(replicas, -1 - replicas.indexOf(leader(info)));
+            orders.put(partition, Optional.of(new NewPartitionReassignment(replicas)));
+        });
+        return orders;
+    }
+
+    @Override
+    public void close()
+    {
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,45 @@
+package io.lockstep.deploy.instance;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** The users of stores that demand a logon. Each has one password for both stores. */
+public enum StoreUser
+{
+    /** Creates the other users and grants their permissions. */
+    SUPERUSER,
+    /** The brokers, towards each other and the controllers. */
+    BROKER,
+    /** Injects faults into Kafka: moves leadership and holds replication back. */
+    OPERATOR,
+    /** The settlement bridge and the verifier. */
+    BRIDGE,
+    /** The gateway, which reads history from the CQL store. */
+    GATEWAY;
+
+    public String login()
+    {
+        return "lockstep_" + name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The file with one line {@code user:password}. */
+    public Path keyFile(final Instance instance)
+    {
+        return instance.clusterKeyFile("store-" + name().toLowerCase(Locale.ROOT));
+    }
+
+    public String password(final Instance instance)
+    {
+        try
+        {
+            return Files.readString(keyFile(instance)).strip().substring(login().length() + 1);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.lockstep.deploy.parts;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.StoreLayout;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The settings by which a secured or replicated Cassandra differs from the single node of {@code up}. Stateless. */
+final class CassandraRing
+{
+    /** A coordinator's thread blocks until a slow replica has answered, so a replica needs some to spare. */
+    static final int THREADS = 8;
+
+    private CassandraRing()
+    {
+    }
+
+    /** JVM options that override the usual ones. */
+    static List<String> options(final StoreLayout stores)
+    {
+        final List<String> options = new ArrayList<>();
+        if (stores.isSecured())
+        {
+            // Such a node lives for minutes under a light load: its start costs more than its work.
+            options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xms256m", "-Xmn128m",
+                "-Dcassandra.auth_bcrypt_gensalt_log2_rounds=4"));
+        }
+        if (stores.isReplicated(Instance.CASSANDRA))
+        {
+            options.addAll(List.of(
+                // With one replica of the roles, nobody could log on while its node is down.
+                "-Dcassandra.system_auth.default_rf=" + stores.cqlNodes(),
+                // Also the interval of the retries until a quorum is up.
+                "-Dcassandra.superuser_setup_delay_ms=1000",
+                "-Dcassandra.ring_delay_ms=2000",
+                "-Dcassandra.shutdown_announce_in_ms=200"));
+        }
+        return options;
+    }
+
+    static String renderYaml(final StoreLayout stores, final int node)
+    {
+        final StringBuilder yaml = new StringBuilder();
+        if (stores.isSecured())
+        {
+            yaml.append("authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer\n");
+        }
+        if (stores.isReplicated(Instance.CASSANDRA))
+        {
+            // Fixed tokens let all nodes start at once.
+            final long token = Long.MIN_VALUE + 1 + Long.divideUnsigned(-1, stores.cqlNodes()) * (node - 1);
+            yaml.append("initial_token: \"").append(token).append("\"\n");
+        }
+        return yaml.toString();
+    }
+}
