@@ -204,7 +204,7 @@ public final class GatewayConfiguration
     List<InetSocketAddress> cqlContacts()
     {
         return null == values.get(CQL_CONTACT) ? null : values.get(CQL_CONTACT).stream()
-            .map((contact) -> new InetSocketAddress(contact.host(), contact.port())).toList();
+            .map((contact) -> InetSocketAddress.createUnresolved(contact.host(), contact.port())).toList();
     }
 
     StoreAccess cqlAccess()

@@ -293,6 +293,41 @@ public final class HistoryPages
             });
     }
 
+    /**
+     * Go on with an order that the model has evicted and the cluster still reports. Reports lack some terms, so the
+     * store's copy is preferred. The report is the answer when the store is absent, down or behind.
+     */
+    void withStoredTerms(
+        final HttpCall call, final long chainId, final OrderState reported, final Consumer<OrderState> reader)
+    {
+        if (null == older || null != reported.selfTradePrevention())
+        {
+            reader.accept(reported);
+            return;
+        }
+        try
+        {
+            executor.execute(() -> call.run(() -> reader.accept(storedOr(reported, chainId))));
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            reader.accept(reported);
+        }
+    }
+
+    private OrderState storedOr(final OrderState reported, final long chainId)
+    {
+        try
+        {
+            final OrderState stored = older.isThere() ? older.closedOrder(reported.orderId(), chainId) : null;
+            return null != stored && stored.status() == reported.status() ? stored : reported;
+        }
+        catch (final ApiException ex)
+        {
+            return reported;
+        }
+    }
+
     /** Go on with an order list of the account that the model does not have, then or later, on whatever thread. */
     void orderList(
         final HttpCall call,

@@ -251,6 +251,7 @@ final class OrderResource extends Resource
             else
             {
                 // The cluster remembers more closed orders than the model keeps.
+                final long chainId = model.chainId();
                 final QueryOrder command =
                     new QueryOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
                 submitThen(call, command, (outcome) ->
@@ -266,7 +267,8 @@ final class OrderResource extends Resource
                     else
                     {
                         requireApplied(outcome, RejectTable.Request.QUERY);
-                        call.reply(queried(call, name, outcome.order(), instrument));
+                        history.withStoredTerms(call, chainId, outcome.order(),
+                            (closed) -> call.reply(queried(call, name, closed, instrument)));
                     }
                 });
             }

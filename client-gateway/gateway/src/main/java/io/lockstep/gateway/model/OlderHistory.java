@@ -110,4 +110,13 @@ public interface OlderHistory
      * @return the list; null when there was none.
      */
     OrderListView orderList(long accountId, long orderListId, String clientListId, Dropped dropped);
+
+    /**
+     * Look up one order. The store may lag, so the caller compares the result with the cluster's report.
+     *
+     * @param orderId of any account.
+     * @param chainId of the exchange.
+     * @return the order if the store has it as closed, else null.
+     */
+    OrderState closedOrder(long orderId, long chainId);
 }

@@ -1,6 +1,5 @@
 package io.lockstep.gateway.store;
 
-import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
 
 import java.util.Collections;
@@ -63,23 +62,14 @@ final class BucketedRows implements Iterator<Row>
     @Override
     public boolean hasNext()
     {
-        try
+        while (!rows.hasNext() && nextBucket())
         {
-            while (!rows.hasNext() && nextBucket())
-            {
-                rows = store.select(
-                    table.columns + " FROM KS." + table.name + " WHERE " + table.ownerColumn +
-                    " = ? AND bucket = ? AND " + table.idColumn + " >= ? AND " + table.idColumn + " <= ? ORDER BY " +
-                    table.idColumn + order(),
-                    owner, buckets.next().getLong(0), firstId, lastId).iterator();
-            }
-            return rows.hasNext();
+            rows = store.select(
+                table.columns + " FROM KS." + table.name + " WHERE " + table.ownerColumn + " = ? AND bucket = ? AND " +
+                table.idColumn + " >= ? AND " + table.idColumn + " <= ? ORDER BY " + table.idColumn + order(),
+                owner, buckets.next().getLong(0), firstId, lastId);
         }
-        catch (final DriverException ex)
-        {
-            // The next page of rows is fetched while they are read.
-            throw StoreSession.failure(ex);
-        }
+        return rows.hasNext();
     }
 
     private boolean nextBucket()
@@ -89,7 +79,7 @@ final class BucketedRows implements Iterator<Row>
             buckets = store.select(
                 "bucket FROM KS.filled_buckets WHERE of_table = ? AND owner_id = ? AND era = ? AND bucket >= ? AND " +
                 "bucket <= ? ORDER BY bucket" + order(),
-                table.name, owner.longValue(), era, firstId / IDS_PER_BUCKET, lastId / IDS_PER_BUCKET).iterator();
+                table.name, owner.longValue(), era, firstId / IDS_PER_BUCKET, lastId / IDS_PER_BUCKET);
             era += isAscending ? 1 : -1;
         }
         return buckets.hasNext();

@@ -43,7 +43,7 @@ final class EndedLists
         timeline.within(
             Math.max(orders.beginNs(query), query.startNs()), Math.min(query.endNs(), dropped.timeNs()));
         final Beginnings beginnings = new Beginnings(timeline.rows(
-            "order_id, created_at, event_type FROM KS.order_history", ""), patience);
+            "order_id, created_at, event_type FROM KS.order_history", (row) -> true, patience));
         final List<OrderListView> found = new ArrayList<>();
         while (found.size() < query.limit() && beginnings.hasNext())
         {
@@ -68,7 +68,7 @@ final class EndedLists
             }
         }
         final Map<Long, OrderState> ended = orders.ended(
-            lists.values().stream().flatMap((list) -> orderIds(list).boxed()).toList(), dropped);
+            lists.values().stream().flatMap((list) -> orderIds(list).boxed()).toList(), dropped.eventSeq());
         final List<OrderListView> found = new ArrayList<>();
         for (final Row list : listIds.stream().map(lists::get).filter(Objects::nonNull).toList())
         {
@@ -101,14 +101,12 @@ final class EndedLists
     private static final class Beginnings
     {
         private final Iterator<Row> history;
-        private final Patience patience;
         private long lastId;
         private Instant lastTime;
 
-        private Beginnings(final Iterator<Row> history, final Patience patience)
+        private Beginnings(final Iterator<Row> history)
         {
             this.history = history;
-            this.patience = patience;
         }
 
         private boolean hasNext()
@@ -122,7 +120,6 @@ final class EndedLists
             final List<Long> firstIds = new ArrayList<>();
             for (int i = 0; i < EVENTS_AT_ONCE && firstIds.size() < LISTS_AT_ONCE && history.hasNext(); i++)
             {
-                patience.check();
                 final Row row = history.next();
                 if (StoredOrders.isBeginning(row.getString("event_type")))
                 {

@@ -1,11 +1,11 @@
 package io.lockstep.gateway.store;
 
+import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
-import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
@@ -21,31 +21,38 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 
-/** The connection to the store. It is made when it is first needed, for a gateway works without a store. Any thread. */
+/**
+ * The connection to the store. It is opened on first use, because a gateway works without a store, and replaced when no
+ * known node is left. Any thread.
+ */
 final class StoreSession implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(StoreSession.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
+    private static final String SPECULATIVE_POLICY = "ConstantSpeculativeExecutionPolicy";
     private static final int PAGE_ROWS = 1_000;
     /** ScyllaDB refuses a query that names more partitions, unless it is configured otherwise. */
     private static final int KEYS_AT_ONCE = 100;
 
-    private final List<InetSocketAddress> contacts;
+    private final Supplier<List<InetSocketAddress>> contacts;
     private final String datacenter;
     private final String keyspace;
     private final StoreAccess access;
-    private CqlSession session;
+    private volatile CqlSession session;
+    private long nextReconnectNs = System.nanoTime();
     private boolean isClosed;
 
     StoreSession(
-        final Collection<InetSocketAddress> contacts,
+        final Supplier<List<InetSocketAddress>> contacts,
         final String datacenter,
         final String keyspace,
         final StoreAccess access)
     {
         this.access = access;
-        this.contacts = List.copyOf(contacts);
+        this.contacts = contacts;
         this.datacenter = datacenter;
         this.keyspace = keyspace;
     }
@@ -53,25 +60,47 @@ final class StoreSession implements AutoCloseable
     /** With a connection that is there. */
     StoreSession(final CqlSession session, final String keyspace)
     {
-        this(List.of(), null, keyspace, null);
+        this(List::of, null, keyspace, null);
         this.session = session;
     }
 
-    /** Whether it is connected, or could be now. */
+    /** Whether it has been connected, or could be now. */
     synchronized boolean isThere()
     {
-        if (null != session)
+        return !isClosed && (null != session || connect());
+    }
+
+    /**
+     * The driver retries only the addresses that it knows, and all of them may have changed. The old session stays
+     * until a new one is open, so that an outage keeps being reported as one.
+     */
+    private synchronized boolean replace(final CqlSession failed)
+    {
+        if (session != failed)
         {
             return true;
         }
-        if (isClosed)
+        if (isClosed || System.nanoTime() - nextReconnectNs < 0 ||
+            failed.getMetadata().getNodes().values().stream().anyMatch((node) -> node.getOpenConnections() > 0))
         {
             return false;
         }
+        final boolean isConnected = connect();
+        nextReconnectNs = System.nanoTime() + RECONNECT_INTERVAL.toNanos();
+        if (isConnected)
+        {
+            failed.forceCloseAsync();
+        }
+        return isConnected;
+    }
+
+    private boolean connect()
+    {
+        final List<InetSocketAddress> addresses = contacts.get();
         try
         {
             final CqlSessionBuilder builder = CqlSession.builder()
-                .addContactPoints(contacts)
+                .addContactPoints(addresses)
                 .withLocalDatacenter(datacenter)
                 .withConfigLoader(DriverConfigLoader.programmaticBuilder()
                     .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)
@@ -80,6 +109,11 @@ final class StoreSession implements AutoCloseable
                     .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
                     .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, TIMEOUT)
                     .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, TIMEOUT)
+                    // A paused or vanished node leaves its connections open.
+                    .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, TIMEOUT)
+                    .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
+                    .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
+                    .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(500))
                     .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, TIMEOUT)
                     .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
                     .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)
@@ -103,23 +137,31 @@ final class StoreSession implements AutoCloseable
         }
         catch (final DriverException | SettingsException ex)
         {
-            LOGGER.info("no store at {}: {}", contacts, ex.getMessage());
+            LOGGER.info("no store at {}: {}", addresses, ex.getMessage());
             return false;
         }
     }
 
     /** A select without "SELECT"; of its table the keyspace stands as "KS.". */
-    ResultSet select(final String query, final Object... values)
+    PagedRows select(final String query, final Object... values)
     {
-        final CqlSession open;
-        synchronized (this)
-        {
-            open = session;
-        }
+        final SimpleStatement statement =
+            SimpleStatement.newInstance("SELECT " + query.replace("KS.", keyspace + '.'), values);
+        final CqlSession open = session;
         try
         {
-            return open.execute(SimpleStatement.newInstance(
-                "SELECT " + query.replace("KS.", keyspace + '.'), values));
+            try
+            {
+                return new PagedRows(open.executeAsync(statement));
+            }
+            catch (final AllNodesFailedException ex)
+            {
+                if (!replace(open))
+                {
+                    throw ex;
+                }
+                return new PagedRows(session.executeAsync(statement));
+            }
         }
         catch (final DriverException ex)
         {
@@ -135,7 +177,7 @@ final class StoreSession implements AutoCloseable
         for (int from = 0; from < all.size(); from += KEYS_AT_ONCE)
         {
             select(query, List.copyOf(all.subList(from, Math.min(from + KEYS_AT_ONCE, all.size()))))
-                .forEach(rows::add);
+                .forEachRemaining(rows::add);
         }
         return rows;
     }
@@ -154,7 +196,6 @@ final class StoreSession implements AutoCloseable
         if (null != session)
         {
             session.close();
-            session = null;
         }
     }
 }

@@ -10,6 +10,7 @@ import io.lockstep.gateway.model.OlderHistory;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.OrderState;
+import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.StoreAccess;
 import org.agrona.concurrent.NanoClock;
 
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The history that the settlement bridge has written. Any thread. */
 public final class StoredHistory implements OlderHistory, AutoCloseable
@@ -29,7 +31,7 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
     /**
      * A history that connects when it is first asked.
      *
-     * @param contacts   nodes of the store to ask for all others.
+     * @param contacts   nodes of the store to ask for all others; their names are looked up for each connection.
      * @param datacenter of the store that the gateway is in.
      * @param keyspace   that the bridge writes to.
      * @param access     password and TLS, or none.
@@ -37,6 +39,26 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
      */
     public StoredHistory(
         final Collection<InetSocketAddress> contacts,
+        final String datacenter,
+        final String keyspace,
+        final StoreAccess access,
+        final NanoClock clock)
+    {
+        this(() -> contacts.stream().map((contact) -> new Endpoint(contact.getHostString(), contact.getPort()))
+            .flatMap((contact) -> contact.resolve().stream()).toList(), datacenter, keyspace, access, clock);
+    }
+
+    /**
+     * A history with a name resolver of the caller's.
+     *
+     * @param contacts   gives the present addresses of some nodes.
+     * @param datacenter of the store that the gateway is in.
+     * @param keyspace   that the bridge writes to.
+     * @param access     password and TLS, or none.
+     * @param clock      for how long a look-up may take.
+     */
+    public StoredHistory(
+        final Supplier<List<InetSocketAddress>> contacts,
         final String datacenter,
         final String keyspace,
         final StoreAccess access,
@@ -104,6 +126,13 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
     {
         requireAll(dropped);
         return new StoredOrders(store).named(accountId, instrumentId, clientOrderId, dropped, new Patience(clock));
+    }
+
+    @Override
+    public OrderState closedOrder(final long orderId, final long chainId)
+    {
+        requireAll(new Dropped(chainId, 0, 0));
+        return new StoredOrders(store).ended(List.of(orderId), Long.MAX_VALUE).get(orderId);
     }
 
     @Override

@@ -4,7 +4,6 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.ContingencyType;
 
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +25,8 @@ final class StoredLists
         final List<Long> listIds = orderIds.stream()
             .flatMap((id) -> LongStream.rangeClosed(id - MAX_ORDERS + 1, id).boxed()).distinct().toList();
         store.selectAll(
-            "order_list_id, order_count, contingency_type, created_at FROM KS.order_lists WHERE order_list_id IN ?",
+            "order_list_id, order_count, contingency_type, created_at, WRITETIME(order_count) AS written_at " +
+            "FROM KS.order_lists WHERE order_list_id IN ?",
             listIds).forEach((list) -> lists.put(list.getLong("order_list_id"), list));
     }
 
@@ -37,13 +37,13 @@ final class StoredLists
         return null == list ? OrderState.NO_LIST : list.getLong("order_list_id");
     }
 
-    /** Since when an order waited for the first of its list; null when it never did. It is accepted later than that. */
-    Instant pendingSince(final long orderId)
+    /** Since when an order waited for the first of its list; NONE when it never did. It is accepted later than that. */
+    long pendingSinceNs(final long orderId)
     {
         final Row list = listOf(orderId);
         return null == list || orderId == list.getLong("order_list_id") ||
-            ContingencyType.OCO.name().equals(list.getString("contingency_type")) ? null :
-            list.getInstant("created_at");
+            ContingencyType.OCO.name().equals(list.getString("contingency_type")) ? OrderState.NONE :
+            Timeline.timeNs(list.getInstant("created_at"), list.getLong("written_at"));
     }
 
     private Row listOf(final long orderId)

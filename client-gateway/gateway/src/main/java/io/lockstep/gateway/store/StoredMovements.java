@@ -91,7 +91,7 @@ final class StoredMovements
             store.select(
                 "transfer_id, event_seq, event_type, created_at, WRITETIME(event_type) AS written_at FROM " +
                 "KS.withdrawal_ends WHERE user_id = ? AND transfer_id IN ?", accountId, held)
-                .forEach((row) -> ends.computeIfAbsent(row.getString("transfer_id"), (id) -> new TreeMap<>())
+                .forEachRemaining((row) -> ends.computeIfAbsent(row.getString("transfer_id"), (id) -> new TreeMap<>())
                     .put(row.getLong("event_seq"), row));
         }
         return ends;

@@ -1,17 +1,10 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OlderHistory.Dropped;
 import io.lockstep.projection.OrderState;
-import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.common.OrderStatus;
-import io.lockstep.sbe.common.OrderType;
-import io.lockstep.sbe.common.Side;
-import io.lockstep.sbe.common.TimeInForce;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,6 +24,11 @@ final class StoredOrders
     private static final int ORDERS_AT_ONCE = 100;
     private static final String ACCEPTED = "ACCEPTED";
     private static final String PENDING = "PENDING";
+    /** The write time of a column that every row has is the event's time in microseconds. */
+    private static final String HISTORY_COLUMNS = "account_seq, order_id, event_seq, created_at, " +
+        "WRITETIME(event_type), instrument_id, event_type FROM KS.order_history";
+    private static final String FILL_COLUMNS =
+        "account_seq, order_id, output_sequence, settled_at, WRITETIME(price), instrument_id FROM KS.user_trades";
 
     private final StoreSession store;
 
@@ -48,7 +46,7 @@ final class StoredOrders
         final long accountId, final HistoryQuery query, final Dropped dropped, final Patience patience)
     {
         final PeekableChanges changes = new PeekableChanges(query.isByTime() ?
-            lastChanges(accountId, query, dropped) : beginnings(accountId, query, dropped));
+            lastChanges(accountId, query, dropped, patience) : beginnings(accountId, query, dropped, patience));
         final List<OrderState> found = new ArrayList<>();
         while (found.size() < query.limit() && changes.hasNext())
         {
@@ -58,12 +56,10 @@ final class StoredOrders
             store.selectAll(
                 "* FROM KS.orders WHERE order_id IN ?", some.stream().map(Change::orderId).distinct().toList())
                 .forEach((row) -> orders.put(row.getLong("order_id"), row));
-            final StoredLists lists = new StoredLists(store, orders.keySet());
-            final Map<Long, Integer> trailingDeltas = trailingDeltas(orders.values());
+            final OrderDecoder decoder = new OrderDecoder(store, orders.values());
             for (final Change change : some)
             {
-                final OrderState order = read(
-                    change, orders.get(change.orderId()), lists, trailingDeltas, query, dropped);
+                final OrderState order = read(change, orders.get(change.orderId()), decoder, query, dropped);
                 if (null != order && found.size() < query.limit())
                 {
                     found.add(order);
@@ -73,18 +69,17 @@ final class StoredOrders
         return found;
     }
 
-    /** Those of some orders that have ended, by id. */
-    Map<Long, OrderState> ended(final Collection<Long> orderIds, final Dropped dropped)
+    /** Those of some orders that had closed by an event, by id. */
+    Map<Long, OrderState> ended(final Collection<Long> orderIds, final long lastEventSeq)
     {
-        final StoredLists lists = new StoredLists(store, orderIds);
-        final Map<Long, OrderState> ended = new HashMap<>();
         final List<Row> rows = store.selectAll("* FROM KS.orders WHERE order_id IN ?", orderIds);
-        final Map<Long, Integer> trailingDeltas = trailingDeltas(rows);
+        final OrderDecoder decoder = new OrderDecoder(store, rows);
+        final Map<Long, OrderState> ended = new HashMap<>();
         for (final Row row : rows)
         {
-            if (!isGone(row) && row.getLong("event_seq") <= dropped.eventSeq() && hasEnded(row))
+            if (!OrderDecoder.isExpired(row) && row.getLong("event_seq") <= lastEventSeq && OrderDecoder.isClosed(row))
             {
-                ended.put(row.getLong("order_id"), report(row, lists, trailingDeltas, timeNs(row, "updated_at")));
+                ended.put(row.getLong("order_id"), decoder.decode(row));
             }
         }
         return ended;
@@ -108,26 +103,7 @@ final class StoredOrders
         }
         final Row order = null == name ? null :
             store.select("* FROM KS.orders WHERE order_id = ?", name.getLong("order_id")).one();
-        return isGone(order) ? null : report(
-            order, new StoredLists(store, List.of(order.getLong("order_id"))), trailingDeltas(List.of(order)),
-            timeNs(order, "updated_at"));
-    }
-
-    /** By how much the price must come back, for the orders that followed it. */
-    private Map<Long, Integer> trailingDeltas(final Collection<Row> orders)
-    {
-        final Map<Long, Integer> deltas = new HashMap<>();
-        store.selectAll(
-            "order_id, trailing_delta FROM KS.trailing_stops WHERE order_id IN ?",
-            orders.stream().filter((order) -> !isGone(order) && OrderState.isConditional(typeOf(order)))
-                .map((order) -> order.getLong("order_id")).toList())
-            .forEach((row) -> deltas.put(row.getLong(0), row.getInt(1)));
-        return deltas;
-    }
-
-    private static OrderType typeOf(final Row order)
-    {
-        return OrderType.valueOf(order.getString("order_type"));
+        return OrderDecoder.isExpired(order) ? null : new OrderDecoder(store, List.of(order)).decode(order);
     }
 
     /** Orders that an earlier release has written can only be looked through. */
@@ -141,17 +117,10 @@ final class StoredOrders
         final Timeline timeline = new Timeline(store, accountId, false);
         timeline.within(0, TimeUnit.MILLISECONDS.toNanos(coverage.since().toEpochMilli()));
         final Iterator<Row> rows = timeline.rows(
-            "order_id, instrument_id, client_order_id FROM KS.order_history", " AND event_type = ?", ACCEPTED);
-        while (rows.hasNext())
-        {
-            patience.check();
-            final Row row = rows.next();
-            if (instrumentId == row.getInt("instrument_id") && clientOrderId.equals(row.getString("client_order_id")))
-            {
-                return row;
-            }
-        }
-        return null;
+            "order_id, instrument_id, client_order_id, event_type FROM KS.order_history",
+            (row) -> ACCEPTED.equals(row.getString("event_type")) && instrumentId == row.getInt("instrument_id") &&
+            clientOrderId.equals(row.getString("client_order_id")), patience);
+        return rows.hasNext() ? rows.next() : null;
     }
 
     /** Some changes, and all others of the last one's time: of those that happened at once the lower id comes first. */
@@ -172,14 +141,14 @@ final class StoredOrders
         return some;
     }
 
-    private Iterator<Change> beginnings(final long accountId, final HistoryQuery query, final Dropped dropped)
+    private Iterator<Change> beginnings(
+        final long accountId, final HistoryQuery query, final Dropped dropped, final Patience patience)
     {
         final Timeline timeline = new Timeline(store, accountId, query.isOldestFirst());
         timeline.within(beginNs(query), Math.min(query.endNs(), dropped.timeNs()));
-        return new Merged(
-            changes(timeline, "order_history", "event_seq", "created_at", "event_type", query, ACCEPTED),
-            changes(timeline, "order_history", "event_seq", "created_at", "event_type", query, PENDING),
-            query.isOldestFirst());
+        return changes(timeline.rows(
+            HISTORY_COLUMNS,
+            (row) -> isBeginning(row.getString("event_type")) && Timeline.isInMarket(row, query), patience), true);
     }
 
     /** When the first order was made that is asked for. */
@@ -191,46 +160,23 @@ final class StoredOrders
         {
             return 0;
         }
-        final Instant pendingSince = new StoredLists(store, List.of(query.fromId())).pendingSince(query.fromId());
-        return TimeUnit.MILLISECONDS.toNanos(
-            (null == pendingSince ? order.getInstant(0) : pendingSince).toEpochMilli());
+        final long pendingSinceNs = new StoredLists(store, List.of(query.fromId())).pendingSinceNs(query.fromId());
+        return OrderState.NONE == pendingSinceNs ? OrderDecoder.timeNs(order, "created_at") : pendingSinceNs;
     }
 
-    private Iterator<Change> lastChanges(final long accountId, final HistoryQuery query, final Dropped dropped)
+    private Iterator<Change> lastChanges(
+        final long accountId, final HistoryQuery query, final Dropped dropped, final Patience patience)
     {
         final Timeline timeline = new Timeline(store, accountId, query.isOldestFirst());
         timeline.within(query.startNs(), Math.min(query.endNs(), dropped.timeNs()));
         return new Merged(
-            changes(timeline, "order_history", "event_seq", "created_at", "event_type", query, null),
-            changes(timeline, "user_trades", "output_sequence", "settled_at", "price", query, null),
+            changes(timeline.rows(HISTORY_COLUMNS, (row) -> Timeline.isInMarket(row, query), patience), false),
+            changes(timeline.rows(FILL_COLUMNS, (row) -> Timeline.isInMarket(row, query), patience), false),
             query.isOldestFirst());
     }
 
-    /** The immutable column is one that every row has: its time stamp is the exact time of the event. */
-    private static Iterator<Change> changes(
-        final Timeline timeline,
-        final String table,
-        final String eventSeqColumn,
-        final String timeColumn,
-        final String immutableColumn,
-        final HistoryQuery query,
-        final String eventType)
+    private static Iterator<Change> changes(final Iterator<Row> rows, final boolean keepsType)
     {
-        final List<Object> values = new ArrayList<>();
-        String filter = "";
-        if (HistoryQuery.EVERYWHERE != query.instrumentId())
-        {
-            filter += " AND instrument_id = ?";
-            values.add(query.instrumentId());
-        }
-        if (null != eventType)
-        {
-            filter += " AND event_type = ?";
-            values.add(eventType);
-        }
-        final Iterator<Row> rows = timeline.rows(
-            "account_seq, order_id, " + eventSeqColumn + ", " + timeColumn + ", WRITETIME(" + immutableColumn +
-            ") FROM KS." + table, filter, values.toArray());
         return new Iterator<>()
         {
             @Override
@@ -244,7 +190,7 @@ final class StoredOrders
             {
                 final Row row = rows.next();
                 return new Change(row.getLong(0), row.getLong(1), row.getLong(2),
-                    Timeline.timeNs(row.getInstant(3), row.getLong(4)), eventType);
+                    Timeline.timeNs(row.getInstant(3), row.getLong(4)), keepsType ? row.getString("event_type") : null);
             }
         };
     }
@@ -321,84 +267,27 @@ final class StoredOrders
 
     /** Null when the order is not wanted, or not here: by time only its last change counts. */
     private static OrderState read(
-        final Change change,
-        final Row row,
-        final StoredLists lists,
-        final Map<Long, Integer> trailingDeltas,
-        final HistoryQuery query,
-        final Dropped dropped)
+        final Change change, final Row row, final OrderDecoder decoder, final HistoryQuery query, final Dropped dropped)
     {
-        if (isGone(row) || row.getLong("event_seq") > dropped.eventSeq() || change.orderId() < query.fromId() ||
-            query.isByTime() && row.getLong("event_seq") != change.eventSeq() ||
-            ACCEPTED.equals(change.eventType()) && null != lists.pendingSince(change.orderId()))
+        if (OrderDecoder.isExpired(row) || row.getLong("event_seq") > dropped.eventSeq() ||
+            change.orderId() < query.fromId() || query.isByTime() && row.getLong("event_seq") != change.eventSeq() ||
+            ACCEPTED.equals(change.eventType()) && decoder.wasPending(change.orderId()))
         {
             return null;
         }
-        final long updateTimeNs = query.isByTime() ? change.timeNs() : timeNs(row, "updated_at");
-        if (!hasEnded(row) || updateTimeNs < query.startNs() || updateTimeNs > query.endNs())
+        // A row of an earlier release has milliseconds only, and the change has microseconds.
+        final long updateTimeNs =
+            Math.max(OrderDecoder.timeNs(row, "updated_at"), query.isByTime() ? change.timeNs() : 0);
+        if (!OrderDecoder.isClosed(row) || updateTimeNs < query.startNs() || updateTimeNs > query.endNs())
         {
             return null;
         }
-        return report(row, lists, trailingDeltas, updateTimeNs);
+        return decoder.decode(row, updateTimeNs);
     }
 
     /** Whether an event of the order's history is the first: one that was pending is accepted later. */
     static boolean isBeginning(final String eventType)
     {
         return ACCEPTED.equals(eventType) || PENDING.equals(eventType);
-    }
-
-    private static boolean hasEnded(final Row order)
-    {
-        final OrderStatus status = OrderStatus.valueOf(order.getString("status"));
-        return OrderStatus.FILLED == status || OrderStatus.CANCELED == status || OrderStatus.EXPIRED == status;
-    }
-
-    /** Of an order that was open for long the first columns expire before the others. */
-    private static boolean isGone(final Row order)
-    {
-        return null == order || order.isNull("order_type");
-    }
-
-    private static OrderState report(
-        final Row row, final StoredLists lists, final Map<Long, Integer> trailingDeltas, final long updateTimeNs)
-    {
-        final long orderId = row.getLong("order_id");
-        final Instant pendingSince = lists.pendingSince(orderId);
-        final OrderType type = typeOf(row);
-        final String reason = row.getString("close_reason");
-        return new OrderReport(
-            orderId, row.getLong("user_id"), row.getInt("instrument_id"),
-            row.getString("client_order_id"), number(row, "price"), number(row, "quantity"),
-            number(row, "quote_quantity"), number(row, "stop_price"), number(row, "display_quantity"),
-            timeNs(row, "expire_at"), row.getLong("cum_quantity"), row.getLong("cum_quote_amount"),
-            OrderStatus.valueOf(row.getString("status")),
-            null == reason ? CloseReason.NONE : CloseReason.valueOf(reason), Side.valueOf(row.getString("side")), type,
-            TimeInForce.valueOf(row.getString("time_in_force")), null,
-            null == pendingSince ?
-                timeNs(row, "created_at") : TimeUnit.MILLISECONDS.toNanos(pendingSince.toEpochMilli()),
-            workingTimeNs(row, type), updateTimeNs, lists.idOf(orderId),
-            trailingDeltas.getOrDefault(orderId, 0));
-    }
-
-    private static long workingTimeNs(final Row row, final OrderType type)
-    {
-        if (OrderState.isConditional(type))
-        {
-            return timeNs(row, "triggered_at");
-        }
-        // An order has no hold while it is pending.
-        return row.isNull("hold_asset_id") ? OrderState.NONE : timeNs(row, "created_at");
-    }
-
-    private static long number(final Row row, final String column)
-    {
-        return row.isNull(column) ? OrderState.NONE : row.getLong(column);
-    }
-
-    private static long timeNs(final Row row, final String column)
-    {
-        return row.isNull(column) ? OrderState.NONE :
-            TimeUnit.MILLISECONDS.toNanos(row.getInstant(column).toEpochMilli());
     }
 }

@@ -31,19 +31,10 @@ final class StoredTrades
         final long accountId, final HistoryQuery query, final Dropped dropped, final Patience patience)
     {
         final Timeline timeline = new Timeline(store, accountId, query.isOldestFirst());
-        final List<Object> values = new ArrayList<>();
-        String filter = "";
         long startNs = query.startNs();
         long endNs = Math.min(query.endNs(), dropped.timeNs());
-        if (HistoryQuery.EVERYWHERE != query.instrumentId())
-        {
-            filter += " AND instrument_id = ?";
-            values.add(query.instrumentId());
-        }
         if (HistoryQuery.ANY_ORDER != query.orderId())
         {
-            filter += " AND order_id = ?";
-            values.add(query.orderId());
             final Row order = store.select(
                 "created_at, updated_at FROM KS.orders WHERE order_id = ?", query.orderId()).one();
             if (null != order && !order.isNull(0))
@@ -60,10 +51,9 @@ final class StoredTrades
         }
         timeline.within(startNs, endNs);
         final List<AccountTrade> found = new ArrayList<>();
-        final Iterator<Row> rows = timeline.rows(COLUMNS, filter, values.toArray());
+        final Iterator<Row> rows = timeline.rows(COLUMNS, (row) -> Timeline.isInMarket(row, query), patience);
         while (found.size() < query.limit() && rows.hasNext())
         {
-            patience.check();
             final AccountTrade trade = read(rows.next());
             if (trade.eventSeq() <= dropped.eventSeq() && query.isWanted(trade))
             {

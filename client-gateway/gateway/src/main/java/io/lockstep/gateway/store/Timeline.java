@@ -1,10 +1,9 @@
 package io.lockstep.gateway.store;
 
-import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.gateway.model.HistoryQuery;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * The events of one account. They are numbered from 1 without a gap and in the order of time; fills are in one table,
@@ -68,58 +68,70 @@ final class Timeline
         for (final String table : new String[]{"settled_at FROM KS.user_trades", "created_at FROM KS.order_history"})
         {
             store.select("account_seq, " + table + key, accountId, bucket, numbers)
-                .forEach((row) -> times.put(row.getLong(0), row.getInstant(1).toEpochMilli()));
+                .forEachRemaining((row) -> times.put(row.getLong(0), row.getInstant(1).toEpochMilli()));
         }
         return times;
     }
 
     /**
-     * Rows of one of the two tables.
+     * Rows of one of the two tables. The filter runs here: with ALLOW FILTERING one request to the store could scan a
+     * whole partition, and the look-up's timeout could not end it.
      *
-     * @param columns and the table.
-     * @param filter  that the store applies, beginning with AND; may be empty.
-     * @param values  of the filter.
+     * @param columns  and the table.
+     * @param filter   of the wanted rows.
+     * @param patience checked for each row that is scanned.
      */
-    Iterator<Row> rows(final String columns, final String filter, final Object... values)
+    Iterator<Row> rows(final String columns, final Predicate<Row> filter, final Patience patience)
     {
-        return new Rows(columns, filter, values);
+        return new Rows(columns, filter, patience);
+    }
+
+    /** Whether a row with the column instrument_id is of the query's market. */
+    static boolean isInMarket(final Row row, final HistoryQuery query)
+    {
+        return HistoryQuery.EVERYWHERE == query.instrumentId() || query.instrumentId() == row.getInt("instrument_id");
     }
 
     /** Reads partition after partition. */
     private final class Rows implements Iterator<Row>
     {
         private final String query;
-        private final Object[] values;
+        private final Predicate<Row> filter;
+        private final Patience patience;
         private long bucket = (isAscending ? first : last) / NUMBERS_PER_BUCKET;
         private Iterator<Row> rows = Collections.emptyIterator();
+        private Row next;
 
-        private Rows(final String columns, final String filter, final Object[] values)
+        private Rows(final String columns, final Predicate<Row> filter, final Patience patience)
         {
             this.query = columns + " WHERE user_id = ? AND bucket = ? AND account_seq >= ? AND account_seq <= ?" +
-                filter + " ORDER BY account_seq " + (isAscending ? "ASC" : "DESC") + " ALLOW FILTERING";
-            this.values = values;
+                " ORDER BY account_seq " + (isAscending ? "ASC" : "DESC");
+            this.filter = filter;
+            this.patience = patience;
         }
 
         @Override
         public boolean hasNext()
         {
-            try
+            while (null == next)
             {
-                while (!rows.hasNext() && first <= last && bucket >= first / NUMBERS_PER_BUCKET &&
-                    bucket <= last / NUMBERS_PER_BUCKET)
+                if (rows.hasNext())
                 {
-                    final List<Object> all = new ArrayList<>(List.of(accountId, bucket, first, last));
-                    all.addAll(List.of(values));
-                    rows = store.select(query, all.toArray()).iterator();
+                    patience.check();
+                    final Row row = rows.next();
+                    next = filter.test(row) ? row : null;
+                }
+                else if (first <= last && bucket >= first / NUMBERS_PER_BUCKET && bucket <= last / NUMBERS_PER_BUCKET)
+                {
+                    rows = store.select(query, accountId, bucket, first, last);
                     bucket += isAscending ? 1 : -1;
                 }
-                return rows.hasNext();
+                else
+                {
+                    return false;
+                }
             }
-            catch (final DriverException ex)
-            {
-                // The next page of rows is fetched while they are read.
-                throw StoreSession.failure(ex);
-            }
+            return true;
         }
 
         @Override
@@ -129,7 +141,9 @@ final class Timeline
             {
                 throw new NoSuchElementException();
             }
-            return rows.next();
+            final Row row = next;
+            next = null;
+            return row;
         }
     }
 

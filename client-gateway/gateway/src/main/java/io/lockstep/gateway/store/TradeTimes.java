@@ -29,7 +29,7 @@ final class TradeTimes
     {
         final Map<Long, Long> times = new HashMap<>();
         store.select("trade_id, settled_at FROM KS.settled_trades WHERE trade_id IN ?", tradeIds)
-            .forEach((row) -> times.put(row.getLong(0), row.getInstant(1).toEpochMilli()));
+            .forEachRemaining((row) -> times.put(row.getLong(0), row.getInstant(1).toEpochMilli()));
         return times;
     }
 

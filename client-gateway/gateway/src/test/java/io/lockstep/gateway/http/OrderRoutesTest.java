@@ -9,6 +9,7 @@ import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -278,6 +279,23 @@ class OrderRoutesTest
         http.cluster.answer = (command) -> applied(command, OrderStatus.EXPIRED, 0, List.of());
         final String old = http.signed("GET", "/api/v3/order", "symbol=BTCUSDT&orderId=42", http.alice).body();
         assertTrue(old.contains("\"status\":\"EXPIRED\""), old);
+    }
+
+    @Test
+    void shouldTakeTheTermsOfAnEvictedOrderFromTheStore()
+    {
+        final ReadModel stored = new ReadModel();
+        new EventScript(stored::apply).reference().account(HttpFixture.ALICE)
+            .limit(42, HttpFixture.ALICE, Side.SELL, TimeInForce.GTC, 5_000_000, 10_000, "c1")
+            .closed(42, HttpFixture.ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.USER_REQUEST, 0, 0, 0);
+        http.store = new WholeHistory(stored);
+        http.cluster.answer = (command) -> applied(command, OrderStatus.CANCELED, 0, List.of());
+        final String whole = http.signed("GET", "/api/v3/order", "symbol=BTCUSDT&orderId=42", http.alice).body();
+        assertTrue(whole.contains("\"selfTradePreventionMode\":\"EXPIRE_TAKER\""), whole);
+
+        http.cluster.answer = (command) -> applied(command, OrderStatus.EXPIRED, 0, List.of());
+        final String reported = http.signed("GET", "/api/v3/order", "symbol=BTCUSDT&orderId=42", http.alice).body();
+        assertTrue(reported.contains("\"status\":\"EXPIRED\""), reported);
     }
 
     @Test

@@ -80,6 +80,12 @@ final class WholeHistory implements OlderHistory
     }
 
     @Override
+    public OrderState closedOrder(final long orderId, final long chainId)
+    {
+        return all.account(HttpFixture.ALICE).order(orderId);
+    }
+
+    @Override
     public List<OrderListView> orderLists(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
         return all.orderLists().page(accountId, query).entries();

@@ -1,16 +1,18 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.cql.ResultSet;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import org.junit.jupiter.api.Test;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,13 +42,14 @@ class StoreSessionTest
             assertEquals("SELECT id FROM store.things WHERE id IN ?", query.getQuery());
             final List<?> keys = (List<?>)query.getPositionalValues().get(0);
             asked.add(keys.size());
-            return proxy(ResultSet.class, (rows, each, visitors) ->
-            {
-                @SuppressWarnings("unchecked")
-                final Consumer<Row> visitor = (Consumer<Row>)visitors[0];
-                keys.forEach((key) -> visitor.accept(row(key)));
-                return null;
-            });
+            final Deque<Object> left = new ArrayDeque<>(keys);
+            return CompletableFuture.completedFuture(proxy(AsyncResultSet.class, (page, called, none) ->
+                switch (called.getName())
+                {
+                    case "remaining" -> left.size();
+                    case "one" -> row(left.remove());
+                    default -> false;
+                }));
         });
         final List<Long> keys = LongStream.rangeClosed(1, 2 * MAX_KEYS + 1).boxed().toList();
         final StoreSession store = new StoreSession(scylla, "store");
