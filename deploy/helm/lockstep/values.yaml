@@ -58,7 +58,7 @@ bridge:
     cql.contact: scylla:9042
     cql.datacenter: datacenter1
     cql.keyspace.replication: "{'class':'NetworkTopologyStrategy','datacenter1':3}"
-    # ScyllaDB: the writer's fence is a conditional update, which tablets do not support. Cassandra: leave it empty.
+    # Before ScyllaDB 2025.4 tablets have no lightweight transactions. The bridge leaves this out where a store rejects it.
     cql.keyspace.options: "AND tablets={'enabled':false}"
     cql.batch.partitions: 1
     # The store's commitlog_sync_period, or longer.

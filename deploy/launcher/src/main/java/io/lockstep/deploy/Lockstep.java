@@ -3,6 +3,7 @@ package io.lockstep.deploy;
 import io.lockstep.deploy.command.BackupCommand;
 import io.lockstep.deploy.command.BenchCommand;
 import io.lockstep.deploy.command.ChaosCommand;
+import io.lockstep.deploy.command.CheckStoresCommand;
 import io.lockstep.deploy.command.CqlCommand;
 import io.lockstep.deploy.command.DemoCommand;
 import io.lockstep.deploy.command.DownCommand;
@@ -55,7 +56,8 @@ import picocli.CommandLine.Spec;
         "Exit codes: 0 done, 1 failed, 2 wrong usage. Each command has its own --help."},
     subcommands = {
         UpCommand.class, StatusCommand.class, DemoCommand.class, DownCommand.class, CqlCommand.class,
-        TopicCommand.class, VerifyCommand.class, LoadCommand.class, LogsCommand.class, NodeCommand.class,
+        TopicCommand.class, VerifyCommand.class, CheckStoresCommand.class,
+        LoadCommand.class, LogsCommand.class, NodeCommand.class,
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,

@@ -3,8 +3,8 @@ package io.lockstep.deploy.command;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
-import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.CqlSessions;
@@ -55,7 +55,7 @@ public final class CqlCommand implements Callable<Integer>
         final int port = instance.settings().ports().cql();
         try (CqlSession session = CqlSessions.open(port))
         {
-            print(session.execute(statement), spec.commandLine().getOut());
+            print(CqlSessions.await(session.executeAsync(statement)), spec.commandLine().getOut());
             return 0;
         }
         catch (final AllNodesFailedException ex)
@@ -69,10 +69,10 @@ public final class CqlCommand implements Callable<Integer>
         }
     }
 
-    private void print(final ResultSet rows, final PrintWriter out)
+    private void print(final AsyncResultSet first, final PrintWriter out)
     {
         final List<String> headings = new ArrayList<>();
-        for (final ColumnDefinition column : rows.getColumnDefinitions())
+        for (final ColumnDefinition column : first.getColumnDefinitions())
         {
             headings.add(column.getName().asInternal());
         }
@@ -85,7 +85,7 @@ public final class CqlCommand implements Callable<Integer>
         final TextTable table = new TextTable(headings);
         int count = 0;
         boolean more = false;
-        for (final Row row : rows)
+        for (final Row row : CqlSessions.rows(first, limit < 0 ? Long.MAX_VALUE : limit + 1L))
         {
             if (count == limit)
             {

@@ -50,7 +50,7 @@ final class Stores implements AutoCloseable
     List<Map<String, Object>> rows(final String statement)
     {
         final List<Map<String, Object>> rows = new ArrayList<>();
-        for (final Row row : session.execute(statement))
+        for (final Row row : CqlSessions.rows(CqlSessions.await(session.executeAsync(statement)), ALL))
         {
             final Map<String, Object> fields = new LinkedHashMap<>();
             int column = 0;

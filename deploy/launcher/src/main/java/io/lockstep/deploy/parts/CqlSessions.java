@@ -4,8 +4,14 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
+import com.datastax.oss.driver.api.core.cql.Row;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Opens driver sessions for single statements: without schema metadata, and without the driver's pause on closing.
@@ -51,5 +57,46 @@ public final class CqlSessions
             .addContactPoint(new InetSocketAddress("127.0.0.1", port))
             .withLocalDatacenter("datacenter1")
             .withConfigLoader(config);
+    }
+
+    /**
+     * Follows empty pages, at which the driver's synchronous result set would stop.
+     *
+     * @param first   page of a result.
+     * @param maxRows after which no more is fetched.
+     * @return the rows.
+     */
+    public static List<Row> rows(final AsyncResultSet first, final long maxRows)
+    {
+        final List<Row> rows = new ArrayList<>();
+        AsyncResultSet page = first;
+        while (rows.size() < maxRows && (page.remaining() > 0 || page.hasMorePages()))
+        {
+            if (page.remaining() > 0)
+            {
+                rows.add(page.one());
+            }
+            else
+            {
+                page = await(page.fetchNextPage());
+            }
+        }
+        return rows;
+    }
+
+    /**
+     * @param page that was requested.
+     * @return the page; a failure is thrown as the driver's own exception.
+     */
+    public static AsyncResultSet await(final CompletionStage<AsyncResultSet> page)
+    {
+        try
+        {
+            return page.toCompletableFuture().join();
+        }
+        catch (final CompletionException ex)
+        {
+            throw ex.getCause() instanceof RuntimeException cause ? cause : ex;
+        }
     }
 }
