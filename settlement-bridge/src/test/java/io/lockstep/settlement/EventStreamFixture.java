@@ -76,7 +76,7 @@ public final class EventStreamFixture
     private InstrumentStatus instrumentStatus = InstrumentStatus.TRADING;
     private long chainHash;
     private long position;
-    private long timeNs = START_TIME_NS;
+    long timeNs = START_TIME_NS;
     private long logPosition;
     long nextOrderId = 1;
     private long nextTradeId = 1;

@@ -10,7 +10,7 @@ import io.lockstep.sbe.common.Side;
 import java.util.Random;
 
 /** Random commands on the fixture's exchange, every kind of event among them. */
-final class RandomTraffic
+public final class RandomTraffic
 {
     private static final int ACCOUNTS = 8;
     private static final long FIRST_ACCOUNT = 1001;
@@ -24,6 +24,14 @@ final class RandomTraffic
     {
         this.stream = stream;
         this.random = new Random(seed);
+    }
+
+    /** Like {@link EventStreamFixture#random}, whose times are whole milliseconds, but later by an offset. */
+    public static EventStreamFixture withTimeOffset(final long seed, final int count, final long offsetNs)
+    {
+        final EventStreamFixture stream = new EventStreamFixture();
+        stream.timeNs += offsetNs;
+        return new RandomTraffic(stream.begin(), seed).run(count);
     }
 
     EventStreamFixture run(final int count)

@@ -35,6 +35,18 @@ public final class WorkingOrders
         final long price,
         final long pendingPrice)
     {
+        return oto(stream, accountId, quantity, price, pendingPrice, 0);
+    }
+
+    /** With a trailing delta other than 0, the second order is a trailing stop. */
+    public static long oto(
+        final EventStreamFixture stream,
+        final long accountId,
+        final long quantity,
+        final long price,
+        final long pendingPrice,
+        final int trailingDelta)
+    {
         final long listId = stream.nextOrderId;
         final OrderListCreatedEncoder list = new OrderListCreatedEncoder()
             .wrapAndApplyHeader(stream.buffer, 0, stream.header)
@@ -49,9 +61,11 @@ public final class WorkingOrders
         final OrderPendingEncoder pending = new OrderPendingEncoder()
             .wrapAndApplyHeader(stream.buffer, 0, stream.header)
             .orderId(orderId).accountId(accountId).accountSeq(stream.nextAccountSeq(accountId)).price(pendingPrice)
-            .quantity(quantity).stopPrice(NONE).displayQuantity(NONE).instrumentId(1).trailingDelta(0)
-            .side(Side.SELL).orderType(OrderType.LIMIT_MAKER).timeInForce(TimeInForce.GTC)
-            .selfTradePrevention(SelfTradePrevention.EXPIRE_TAKER).clientOrderId("order-" + orderId);
+            .quantity(quantity).stopPrice(NONE).displayQuantity(NONE).instrumentId(1).trailingDelta(trailingDelta)
+            .side(Side.SELL).orderType(0 == trailingDelta ? OrderType.LIMIT_MAKER : OrderType.STOP_LOSS_LIMIT)
+            .timeInForce(TimeInForce.GTC)
+            .selfTradePrevention(0 == trailingDelta ? SelfTradePrevention.EXPIRE_TAKER : SelfTradePrevention.NONE)
+            .clientOrderId("order-" + orderId);
         stream.end(pending.encodedLength(), pending.eventHeader());
         return listId;
     }

@@ -107,7 +107,7 @@ public final class CassandraProcess implements AutoCloseable
     /**
      * @param directory   for its files.
      * @param certificate that it shows.
-     * @return a store that talks TLS only, and only with user {@code cassandra}, whose password is the same.
+     * @return a store with permissions and optional TLS. Its superuser is {@code cassandra}, with that password.
      * @throws IOException when it cannot be prepared.
      */
     public static CassandraProcess secured(final Path directory, final TestCertificate certificate) throws IOException
@@ -115,9 +115,10 @@ public final class CassandraProcess implements AutoCloseable
         return new CassandraProcess(directory, """
             commitlog_sync_period: 1000ms
             authenticator: PasswordAuthenticator
+            authorizer: CassandraAuthorizer
             client_encryption_options:
               enabled: true
-              optional: false
+              optional: true
               keystore: %s
               keystore_password: %s
             """.formatted(certificate.keystore(), TestCertificate.PASSWORD));

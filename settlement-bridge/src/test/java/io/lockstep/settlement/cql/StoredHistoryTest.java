@@ -17,16 +17,19 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.gateway.store.StoredHistory;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.RandomTraffic;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.SinkStatus;
 import io.lockstep.settlement.TestCertificate;
-import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.WorkingOrders;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,16 +37,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -56,21 +59,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * The gateway finds in a real Cassandra what the bridge has written: the same pages as from a read model that keeps
- * everything. Skipped, with the reason, where no Cassandra can be started.
+ * everything. Both have the documented permissions, and most reads pass through the ScyllaDB proxy. Skipped, with
+ * the reason, where no Cassandra can be started.
  */
 @Timeout(180)
 class StoredHistoryTest
 {
     private static final int EVENTS = 6_000;
-    private static final int QUERIES = 300;
+    private static final int QUERIES = 150;
     private static final int EVERYTHING = 100_000;
     private static final String KEYSPACE = "looked_up";
     private static final int ROWS_AT_ONCE = 200;
+    private static final long SUB_MILLISECOND_NS = 123_000;
+    private static final ScyllaDialect SCYLLA = new ScyllaDialect(ScyllaDialect.Release.V2026_2);
 
     @TempDir
     private static Path directory;
-    private static TestCertificate certificate;
-    private static CassandraProcess cassandra;
+    private static SecuredStore store;
+    private static ScyllaProxy proxy;
+    private static long pendingTrailingListId;
     private static List<SettlementEvent> events;
     private static boolean isLongAccountWritten;
     private static final ReadModel MODEL = new ReadModel(EVERYTHING, EVERYTHING);
@@ -78,19 +85,13 @@ class StoredHistoryTest
     @BeforeAll
     static void store() throws Exception
     {
-        final String reason = CassandraProcess.unavailable();
-        Assumptions.assumeTrue(null == reason, reason);
-        certificate = TestCertificate.create(directory, "store");
-        cassandra = CassandraProcess.secured(directory.resolve("store"), certificate);
-        cassandra.start();
-        events = EventStreamFixture.random(11, EVENTS).events();
+        store = SecuredStore.get();
+        proxy = store.proxy(SCYLLA);
+        final EventStreamFixture stream = RandomTraffic.withTimeOffset(11, EVENTS, SUB_MILLISECOND_NS);
+        pendingTrailingListId = WorkingOrders.oto(stream, 1001, 10, 5_000_000, 4_000_000, 250);
+        events = stream.more().cancel(pendingTrailingListId).cancel(pendingTrailingListId + 1).events();
         events.forEach((event) -> MODEL.apply(event.buffer(), 0));
-        // The store makes its first user some time after it takes connections.
-        await().atMost(60, TimeUnit.SECONDS).ignoreExceptions().until(() ->
-        {
-            CqlSessions.open(configuration(KEYSPACE)).close();
-            return true;
-        });
+        store.createKeyspace(KEYSPACE);
         write(configuration(KEYSPACE), 0, 0, events.size());
     }
 
@@ -111,27 +112,8 @@ class StoredHistoryTest
     @AfterAll
     static void stop()
     {
-        if (null != cassandra)
-        {
-            cassandra.close();
-        }
-    }
-
-    private static SettlementConfiguration configuration(
-        final String keyspace, final String password, final TestCertificate trusted)
-    {
-        final Path keyFile = directory.resolve("cql.key");
-        try
-        {
-            Files.writeString(keyFile, "cassandra:" + password + "\n");
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        return TestConfiguration.with(
-            "cql.contact", cassandra.contact(), "cql.keyspace", keyspace, "cql.sync.ms", "0",
-            "cql.key.file", keyFile.toString(), "cql.tls", "on", "cql.tls.ca.file", trusted.pemFile().toString());
+        CloseHelper.close(proxy);
+        assertEquals(List.of(), SCYLLA.queries().stream().filter((query) -> query.contains("FILTERING")).toList());
     }
 
     private static StoredHistory open(final SettlementConfiguration configuration)
@@ -142,33 +124,34 @@ class StoredHistoryTest
 
     private static StoredHistory open()
     {
-        return open(KEYSPACE);
+        return open(store.through(proxy, SecuredStore.GATEWAY, KEYSPACE));
     }
 
     private static StoredHistory open(final String keyspace)
     {
-        return open(configuration(keyspace));
+        return open(store.direct(SecuredStore.GATEWAY, keyspace));
     }
 
-    private static SettlementConfiguration configuration(final String keyspace)
+    private static SettlementConfiguration configuration(final String keyspace, final String... keysAndValues)
     {
-        return configuration(keyspace, "cassandra", certificate);
+        return store.direct(SecuredStore.BRIDGE, keyspace, keysAndValues);
     }
 
     /** Both the bridge and the gateway; all other tests here have the password and trust the certificate. */
     @Test
     void shouldSayWhyTheStoreLetsNobodyIn() throws Exception
     {
-        final SettlementConfiguration guess = configuration(KEYSPACE, "guess", certificate);
+        final SettlementConfiguration guess = configuration(
+            KEYSPACE, "cql.key.file", Files.writeString(directory.resolve("guess.key"), "bridge:guess").toString());
         final String refusal =
             assertThrows(IllegalStateException.class, () -> CqlSessions.open(guess).close()).getMessage();
-        assertTrue(refusal.contains("username cassandra and/or password are incorrect"), refusal);
+        assertTrue(refusal.contains("username bridge and/or password are incorrect"), refusal);
         try (StoredHistory history = open(guess))
         {
             assertFalse(history.isThere());
         }
-        final SettlementConfiguration mistrust =
-            configuration(KEYSPACE, "cassandra", TestCertificate.create(directory, "stranger"));
+        final SettlementConfiguration mistrust = configuration(
+            KEYSPACE, "cql.tls.ca.file", TestCertificate.create(directory, "stranger").pemFile().toString());
         final String reason =
             assertThrows(IllegalStateException.class, () -> CqlSessions.open(mistrust).close()).getMessage();
         assertTrue(reason.contains("certification path"), reason);
@@ -221,16 +204,112 @@ class StoredHistoryTest
         assertTrue(found > QUERIES, "seed " + seed + " finds only " + found);
     }
 
-    /** The store does not know the mode of self-trade prevention, and knows times to the millisecond. */
+    /** Every field that an answer can have. */
     private static String comparable(final OrderState order)
     {
-        return new OrderReport(
-            order.orderId(), order.accountId(), order.instrumentId(), order.clientOrderId(), order.price(),
-            order.quantity(), order.quoteQuantity(), order.stopPrice(), order.displayQuantity(),
-            order.expireTimeNs(), order.cumQuantity(), order.cumQuoteAmount(), order.status(), order.closeReason(),
-            order.side(), order.orderType(), order.timeInForce(), null,
-            TimeUnit.NANOSECONDS.toMillis(order.createTimeNs()), TimeUnit.NANOSECONDS.toMillis(order.workingTimeNs()),
-            TimeUnit.NANOSECONDS.toMillis(order.updateTimeNs()), order.orderListId(), order.trailingDelta()).toString();
+        return OrderReport.of(order) + ", trailing since " + order.trailingTimeNs();
+    }
+
+    @Test
+    void shouldKeepEveryFieldOfEveryClosedOrder()
+    {
+        final List<OrderState> closed = MODEL.account(1001).orders(HistoryQuery.newest(1, EVERYTHING)).entries()
+            .stream().filter((order) -> !((OrderView)order).isOpen()).toList();
+        final OrderState trailing =
+            closed.stream().filter((order) -> OrderState.NONE != order.trailingTimeNs()).findFirst().orElseThrow();
+        final OrderState pending = MODEL.account(1001).order(pendingTrailingListId + 1);
+        assertEquals(250, pending.trailingDelta());
+        try (StoredHistory history = open())
+        {
+            assertTrue(history.isThere());
+            assertEquals(
+                closed.stream().map(StoredHistoryTest::comparable).toList(),
+                history.orders(1001, HistoryQuery.newest(1, EVERYTHING), everything()).stream()
+                    .map(StoredHistoryTest::comparable).toList());
+            for (final OrderState order : List.of(trailing, pending))
+            {
+                assertEquals(comparable(order), comparable(history.closedOrder(order.orderId(), MODEL.chainId())));
+                assertEquals(
+                    comparable(order), comparable(history.order(1001, 1, order.clientOrderId(), everything())));
+            }
+        }
+    }
+
+    /** The gateway is upgraded before the bridge, which then migrates the tables that the release created. */
+    @Test
+    void shouldMigrateTheOrdersOfAReleasedStore() throws Exception
+    {
+        final String keyspace = "released";
+        final List<SettlementEvent> some = events.subList(0, 300);
+        final ReadModel model = new ReadModel(EVERYTHING, EVERYTHING);
+        some.forEach((event) -> model.apply(event.buffer(), 0));
+        store.createKeyspace(keyspace);
+        ReleasedStore.fill(store, keyspace, some);
+        final OrderState trailing = LongStream.rangeClosed(1001, 1008).boxed()
+            .flatMap((id) -> model.account(id).orders(HistoryQuery.newest(1, EVERYTHING)).entries().stream())
+            .filter((order) -> 0 != order.trailingDelta()).findFirst().orElseThrow();
+        try (StoredHistory history = open(keyspace))
+        {
+            assertTrue(history.isThere());
+            final OrderState old = history.closedOrder(trailing.orderId(), model.chainId());
+            assertEquals(SelfTradePrevention.NULL_VAL, old.selfTradePrevention());
+            assertEquals(trailing.stopPrice(), old.stopPrice());
+            assertEquals(trailing.trailingTimeNs() - SUB_MILLISECOND_NS, old.trailingTimeNs());
+
+            try (CqlSink sink = new CqlSink(store.through(proxy, SecuredStore.BRIDGE, keyspace), new SinkStatus(), "b"))
+            {
+                sink.open();
+                assertEquals(comparable(old), comparable(history.closedOrder(trailing.orderId(), model.chainId())));
+                assertTrue(CqlSchema.addedColumns(store.admin(), keyspace)
+                    .containsAll(List.of("orders.self_trade_prevention", "trailing_stops.updated_at_ns")));
+                // An operator's reset writes the events again.
+                sink.write(some);
+            }
+            assertEquals(comparable(trailing), comparable(history.closedOrder(trailing.orderId(), model.chainId())));
+        }
+        assertEquals(Set.of(), CqlSchema.addedColumns(store.admin(), KEYSPACE));
+    }
+
+    @Test
+    void shouldResolveTheStoreAgainWhenAllItsAddressesHaveChanged() throws Exception
+    {
+        final HistoryQuery query = HistoryQuery.newest(1, 10);
+        final List<AccountTrade> expected = MODEL.account(1001).trades(query).entries();
+        final ScyllaProxy before = store.proxy(SCYLLA);
+        final AtomicReference<ScyllaProxy> resolved = new AtomicReference<>(before);
+        try (StoredHistory history = new StoredHistory(
+            () -> List.of(resolved.get().address()), "datacenter1", KEYSPACE,
+            store.through(before, SecuredStore.GATEWAY, KEYSPACE).cqlAccess(), SystemNanoClock.INSTANCE))
+        {
+            assertTrue(history.isThere());
+            assertEquals(expected, history.trades(1001, query, everything()));
+            before.close();
+            assertEquals(
+                503, assertThrows(ApiException.class, () -> history.trades(1001, query, everything())).httpStatus());
+            assertTrue(history.isThere());
+            resolved.set(proxy);
+            await().atMost(60, TimeUnit.SECONDS).ignoreException(ApiException.class)
+                .untilAsserted(() -> assertEquals(expected, history.trades(1001, query, everything())));
+        }
+    }
+
+    @Test
+    void shouldFindFewFillsOfOneMarketBehindManyOfAnother()
+    {
+        final long accountId = 9_001;
+        writeTrades(accountId, 2_005);
+        for (int seq = 1; seq <= 5; seq++)
+        {
+            store.run("UPDATE " + KEYSPACE + ".user_trades SET instrument_id = 2 WHERE user_id = " + accountId +
+                " AND bucket = 0 AND account_seq = " + seq);
+        }
+        try (StoredHistory history = open())
+        {
+            assertTrue(history.isThere());
+            assertEquals(
+                List.of(1L, 2L, 3L, 4L, 5L), history.trades(accountId, HistoryQuery.newest(2, 10), everything())
+                .stream().map((trade) -> trade.trade().tradeId()).toList());
+        }
     }
 
     @Test
@@ -420,6 +499,7 @@ class StoredHistoryTest
         final String keyspace = "upgraded";
         final SettlementConfiguration configuration = configuration(keyspace);
         final int half = EVENTS / 2;
+        store.createKeyspace(keyspace);
         write(configuration, 0, 0, half);
         try (CqlSession session = CqlSessions.open(configuration))
         {

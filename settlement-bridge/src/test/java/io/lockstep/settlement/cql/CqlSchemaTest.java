@@ -1,0 +1,247 @@
+package io.lockstep.settlement.cql;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import io.lockstep.settlement.ConfigurationException;
+import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.SinkHaltedException;
+import io.lockstep.settlement.SinkStatus;
+import io.lockstep.settlement.cql.ScyllaDialect.Release;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Locale;
+
+import static io.lockstep.settlement.cql.SecuredStore.BRIDGE;
+import static io.lockstep.settlement.cql.SecuredStore.CREATOR;
+import static io.lockstep.settlement.cql.SecuredStore.GATEWAY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Creating, checking and dropping the schema on a real Cassandra, as users with the documented permissions. */
+@Timeout(300)
+class CqlSchemaTest
+{
+    private static final String DDL = "(?s)(CREATE|ALTER|DROP) .*";
+    private static SecuredStore store;
+
+    @BeforeAll
+    static void startStore() throws Exception
+    {
+        store = SecuredStore.get();
+    }
+
+    private static long open(final SettlementConfiguration configuration)
+    {
+        try (CqlSink sink = new CqlSink(configuration, new SinkStatus(), "test"))
+        {
+            return sink.open().eventSeq();
+        }
+    }
+
+    private static void assertContains(final String expected, final Throwable failure)
+    {
+        assertTrue(failure.getMessage().contains(expected), failure.getMessage());
+    }
+
+    private static long ddlCount(final ScyllaDialect dialect)
+    {
+        return dialect.queries().stream().filter((query) -> query.matches(DDL)).count();
+    }
+
+    /** One keyspace goes through its whole life, because creating the tables takes seconds. */
+    @Test
+    void shouldCreateReopenAndRebuildWithPermissionsOnTheKeyspaceAlone() throws Exception
+    {
+        final List<SettlementEvent> events = EventStreamFixture.random(3, 200).events();
+        final ScyllaDialect dialect = new ScyllaDialect(Release.V2026_2);
+        store.createKeyspace("granted");
+        store.run("CREATE TABLE granted.operators_own (id int PRIMARY KEY)");
+        store.run("INSERT INTO granted.operators_own (id) VALUES (7)");
+        try (ScyllaProxy proxy = store.proxy(dialect))
+        {
+            final SettlementConfiguration configuration = store.through(proxy, BRIDGE, "granted");
+            try (CqlSink sink = new CqlSink(configuration, new SinkStatus(), "test"))
+            {
+                sink.open();
+                sink.write(events);
+            }
+            final int tables = CqlSchema.tables(configuration).size();
+            assertEquals(tables, ddlCount(dialect));
+            assertEquals(events.size(), open(configuration));
+            assertEquals(tables, ddlCount(dialect), "a complete schema needs no DDL");
+
+            dialect.failAfterRunning("DROP TABLE .*accounts", ErrorCode.SERVER_ERROR, "interrupted");
+            try (CqlSink sink = new CqlSink(configuration, new SinkStatus(), "test"))
+            {
+                assertThrows(RuntimeException.class, () -> sink.wipe(""));
+                assertContains("a rebuild", assertThrows(IllegalStateException.class, () -> open(configuration)));
+                dialect.clearFaults();
+                sink.wipe("");
+            }
+            try (SchemaChanges changes = new SchemaChanges(store.admin()))
+            {
+                assertEquals(
+                    List.of("operators_own"),
+                    List.copyOf(changes.columns(changes.liveNodes().get(0), "granted").keySet()));
+            }
+            // Both users still have their permissions.
+            createVersionTable(configuration);
+            try (CqlSession gateway = CqlSessions.open(store.direct(GATEWAY, "granted")))
+            {
+                assertNull(PagedRows.one(gateway, SimpleStatement.newInstance("SELECT * FROM granted.schema_version")));
+            }
+        }
+        assertAgreementAfterEachChange(dialect.queries());
+    }
+
+    private static void assertAgreementAfterEachChange(final List<String> queries)
+    {
+        String unchecked = null;
+        for (final String query : queries)
+        {
+            if (query.matches(DDL))
+            {
+                assertNull(unchecked, "no check of schema agreement before " + query);
+                // The test makes the first drop of this table fail.
+                unchecked = query.matches("DROP .*accounts") ? null : query;
+            }
+            else if (query.startsWith("SELECT schema_version FROM system.local"))
+            {
+                unchecked = null;
+            }
+        }
+        assertNull(unchecked);
+    }
+
+    private static void createVersionTable(final SettlementConfiguration configuration)
+    {
+        try (CqlSession session = CqlSessions.open(configuration); SchemaChanges changes = new SchemaChanges(session))
+        {
+            CqlSchema.createVersionTable(session, changes, configuration);
+        }
+    }
+
+    @Test
+    void shouldNameTheGrantWhenTheKeyspaceIsMissing()
+    {
+        assertContains("GRANT ALL PERMISSIONS ON KEYSPACE missing",
+            assertThrows(IllegalStateException.class, () -> open(store.direct(BRIDGE, "missing"))));
+    }
+
+    @Test
+    void shouldHaltWhenTheKeyspaceIsLessDurableThanConfigured()
+    {
+        store.createKeyspace("thin");
+        assertContains("factor 1 in datacenter1, but cql.keyspace.replication needs 3", assertThrows(
+            SinkHaltedException.class, () -> open(store.direct(BRIDGE, "thin",
+            "cql.keyspace.replication", "{'class':'SimpleStrategy','replication_factor':3}"))));
+        assertContains("factor 0 in far", assertThrows(
+            SinkHaltedException.class, () -> open(store.direct(BRIDGE, "thin",
+            "cql.keyspace.replication", "{'class':'NetworkTopologyStrategy','datacenter1':'1','far':2}"))));
+        store.run("ALTER KEYSPACE thin WITH durable_writes = false");
+        assertContains(
+            "durable_writes", assertThrows(SinkHaltedException.class, () -> open(store.direct(BRIDGE, "thin"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+        "{'class':'SimpleStrategy','replication_factor':3}|3",
+        "{ 'class' : 'NetworkTopologyStrategy', 'dc' : '2', 'other' : 5 }|2",
+        "{'class':'NetworkTopologyStrategy','replication_factor':3,'dc':1}|1",
+        "{'class':'NetworkTopologyStrategy','dc':'3/1'}|2",
+        "{'class':'NetworkTopologyStrategy','dc':['a', 'b', 'c'],'other':['d']}|3",
+        "{'class':'NetworkTopologyStrategy','other':3}|0"})
+    void shouldCountTheReplicasOfADatacenter(final String map, final int replicas)
+    {
+        assertEquals(replicas, Replication.parse(map).replicasIn("dc"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+        "V2026_2|SimpleStrategy|false|NetworkTopologyStrategy|false",
+        "V2026_2|SimpleStrategy|true|SimpleStrategy|true",
+        "V2026_2_ENFORCED|SimpleStrategy|true|NetworkTopologyStrategy|false",
+        "V2025_3|NetworkTopologyStrategy|false|NetworkTopologyStrategy|true"})
+    void shouldCreateAKeyspaceThatScyllaAccepts(
+        final Release release,
+        final String strategy,
+        final boolean disablesTablets,
+        final String expectedStrategy,
+        final boolean expectsDisabledTablets) throws Exception
+    {
+        final String keyspace = (release + "_" + disablesTablets).toLowerCase(Locale.ROOT);
+        final ScyllaDialect dialect = new ScyllaDialect(release);
+        try (ScyllaProxy proxy = store.proxy(dialect))
+        {
+            createVersionTable(store.through(proxy, CREATOR, keyspace,
+                "cql.keyspace.replication", "{'class':'" + strategy + "','replication_factor':1}",
+                "cql.keyspace.options", disablesTablets ? "AND tablets={'enabled':false}" : ""));
+        }
+        final String accepted = dialect.queries().stream().filter((query) -> query.startsWith("CREATE KEYSPACE"))
+            .reduce((earlier, later) -> later).orElseThrow();
+        assertTrue(accepted.contains(expectedStrategy), accepted);
+        assertEquals(expectsDisabledTablets, accepted.contains("tablets"), accepted);
+    }
+
+    /** The packaged configurations disable tablets. */
+    @Test
+    void shouldLeaveOutTheTabletsOptionOnCassandra()
+    {
+        createVersionTable(
+            store.direct(CREATOR, "no_tablets", "cql.keyspace.options", "AND tablets={'enabled':false}"));
+        assertNull(
+            PagedRows.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM no_tablets.schema_version")));
+    }
+
+    @Test
+    void shouldRejectARetentionPastTheLastExpiryOfCassandraOnly() throws Exception
+    {
+        store.createKeyspace("retained");
+        for (final String kind : List.of("trading", "money", "statistics"))
+        {
+            final String key = "cql.retention." + kind + ".days";
+            final ConfigurationException rejection = assertThrows(ConfigurationException.class,
+                () -> RetentionLimit.requireAtStart(store.direct(BRIDGE, "retained", key, "7300")));
+            assertTrue(rejection.getMessage().matches(key + ": must be 0 or at most \\d+ days, not 7300, .*"),
+                rejection.getMessage());
+        }
+        assertContains("not 7300", assertThrows(SinkHaltedException.class,
+            () -> open(store.direct(BRIDGE, "retained", "cql.retention.money.days", "7300"))));
+        final ScyllaDialect dialect = new ScyllaDialect(Release.V2026_2);
+        try (ScyllaProxy proxy = store.proxy(dialect))
+        {
+            RetentionLimit.requireAtStart(store.through(proxy, BRIDGE, "retained", "cql.retention.money.days", "7300"));
+        }
+        assertTrue(dialect.queries().stream().anyMatch((query) -> query.contains("USING TTL 630720000")));
+        assertNull(PagedRows.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM retained.schema_version")));
+    }
+
+    @Test
+    void shouldNotTakeAFailedReadOfPermissionsForAMissingKeyspace() throws Exception
+    {
+        final ScyllaDialect dialect = new ScyllaDialect(Release.V2026_2);
+        try (ScyllaProxy proxy = store.proxy(dialect))
+        {
+            final SettlementConfiguration configuration = store.through(proxy, BRIDGE, "absent");
+            try (CqlSession session = CqlSessions.open(configuration))
+            {
+                assertFalse(CqlSchema.exists(session, configuration));
+                dialect.failAfterRunning(
+                    "absent", ErrorCode.UNAUTHORIZED, "Unable to perform authorization of permissions: timeout");
+                assertFalse(CqlSessions.isPermanent(
+                    assertThrows(RuntimeException.class, () -> CqlSchema.exists(session, configuration))));
+            }
+        }
+    }
+}

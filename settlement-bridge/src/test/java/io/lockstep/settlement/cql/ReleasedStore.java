@@ -1,0 +1,55 @@
+package io.lockstep.settlement.cql;
+
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.SinkPosition;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A keyspace with the tables of the last released schema file, and orders in the columns that those have. */
+final class ReleasedStore
+{
+    private static final Path SCHEMA = Path.of("src", "test", "resources", "released", "bb08123", "trading.cql");
+    private static final Set<Table> FILLED =
+        Set.of(Table.ORDERS, Table.TRAILING_STOPS, Table.ORDER_LISTS, Table.SETTLEMENT_PROGRESS);
+
+    private ReleasedStore()
+    {
+    }
+
+    static void fill(final SecuredStore store, final String keyspace, final List<SettlementEvent> events)
+        throws IOException
+    {
+        final Map<String, TableDefinition> tables = new HashMap<>();
+        for (final String text : Files.readString(SCHEMA).replaceAll("(?m)^--.*$", "").split(";"))
+        {
+            if (text.strip().startsWith("CREATE TABLE"))
+            {
+                final TableDefinition table = TableDefinition.parse(text.strip().replace("${keyspace}", keyspace));
+                store.run(table.statement());
+                tables.put(table.name(), table);
+            }
+        }
+        store.run("INSERT INTO " + keyspace + ".schema_version (id, version) VALUES ('main', 4)");
+        final List<Row> rows = new ArrayList<>(new RowMapper().map(events));
+        rows.add(
+            RowMapper.progress(CqlSink.MAIN, SinkPosition.after(events.get(events.size() - 1)), "", Instant.now()));
+        for (final Row row : rows.stream().filter((any) -> FILLED.contains(any.table())).toList())
+        {
+            final List<String> columns = tables.get(row.table().cqlName()).types().keySet().stream()
+                .filter((column) -> null != row.get(column)).toList();
+            store.admin().execute(SimpleStatement.newInstance(
+                "INSERT INTO " + keyspace + '.' + row.table().cqlName() + " (" + String.join(", ", columns) +
+                ") VALUES (" + "?, ".repeat(columns.size() - 1) + "?) USING TIMESTAMP " + row.timestampMicros(),
+                columns.stream().map(row::get).toArray()));
+        }
+    }
+}
