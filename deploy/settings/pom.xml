@@ -6,8 +6,9 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>settings</artifactId>
   <name>Lockstep :: Deploy :: Settings</name>
-  <description>Reads configuration and key files for every process; depends on the JDK alone</description>
+  <description>Reads configuration and key files for every process, and holds the idle strategies that they share</description>
   <dependencies>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

@@ -7,11 +7,12 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.StandbySnapshotDecoder;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.lockstep.idle.SelectedReceiveEndpoint;
+import io.lockstep.idle.WakeupGroup;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,7 +25,7 @@ import java.nio.ByteOrder;
  * Drops datagrams in which a frame or a request claims more bytes than it has. Aeron checks neither. Cluster and
  * Archive allocate the claimed length before they authenticate the sender, and a claim of 2 GB ends the node.
  */
-final class DatagramGuard extends ReceiveChannelEndpoint
+final class DatagramGuard extends SelectedReceiveEndpoint
 {
     private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
@@ -43,10 +44,11 @@ final class DatagramGuard extends ReceiveChannelEndpoint
         final DataPacketDispatcher dispatcher,
         final AtomicCounter statusIndicator,
         final MediaDriver.Context context,
+        final WakeupGroup wakeupGroup,
         final LogEnd logEnd,
         final StaleCanvass staleCanvass)
     {
-        super(channel, dispatcher, statusIndicator, context);
+        super(channel, dispatcher, statusIndicator, context, wakeupGroup);
         this.logEnd = logEnd;
         this.staleCanvass = staleCanvass;
     }

@@ -6,6 +6,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.idle.WakeupGroup;
 import io.lockstep.service.EventDisk;
 import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.NodeStatus;
@@ -34,6 +35,7 @@ public final class ExchangeNode implements AutoCloseable
     private final NodeStatus status = new NodeStatus();
     private final AgentWatch watch = new AgentWatch();
     private final NodeConfiguration configuration;
+    private final WakeupGroup wakeupGroup;
     private final DataDirLock lock;
     private final ChainWatch chainWatch;
     private final Thread watchdog = new Thread(this::watchAgents, "agent-watchdog");
@@ -50,18 +52,21 @@ public final class ExchangeNode implements AutoCloseable
     private PeerWatch peerWatch;
     private volatile boolean isClosing;
 
-    private ExchangeNode(
+    ExchangeNode(
         final NodeConfiguration configuration,
+        final WakeupGroup wakeupGroup,
         final BiFunction<NodeStatus, EventDisk, ? extends ClusteredService> service)
     {
         this.configuration = configuration;
+        this.wakeupGroup = wakeupGroup;
         final Principals principals = Principals.read(configuration.principalsFile());
         lock = new DataDirLock(configuration.dataDir());
         chainWatch = new ChainWatch(configuration, status.chainMarks(), status::onDifference, this::onOdd);
         try
         {
             final NodeContexts contexts = new NodeContexts(
-                configuration, principals, watch, new NodeErrors(status, () -> isClosing), this::onTermination);
+                configuration, principals, watch, new NodeErrors(status, () -> isClosing), this::onTermination,
+                wakeupGroup);
             mediaDriver = MediaDriver.launch(contexts.mediaDriver());
             counters = new NodeCounters(mediaDriver);
             final SnapshotLog snapshots = new SnapshotLog(contexts.clusterDir(), counters::snapshotCount);
@@ -78,7 +83,7 @@ public final class ExchangeNode implements AutoCloseable
             OrphanedSnapshots.purge(contexts);
             BrokenSnapshots.invalidate(contexts);
             consensusModule = ConsensusModule.launch(contexts.consensusModule());
-            container = ClusteredServiceContainer.launch(contexts.container(service.apply(status, eventDisk)));
+            container = contexts.launchContainer(service.apply(status, eventDisk));
             backgroundSnapshot = new BackgroundSnapshot(
                 configuration, contexts, status, eventDisk, consensusModule.context(), this::onNoBackgroundSnapshot);
             snapshotSchedule = newSnapshotSchedule(snapshots);
@@ -113,7 +118,7 @@ public final class ExchangeNode implements AutoCloseable
      */
     public static ExchangeNode launch(final NodeConfiguration configuration)
     {
-        return new ExchangeNode(configuration, ExchangeClusteredService::new);
+        return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new);
     }
 
     /**
@@ -126,7 +131,7 @@ public final class ExchangeNode implements AutoCloseable
     public static ExchangeNode launch(
         final NodeConfiguration configuration, final Function<NodeStatus, ? extends ClusteredService> service)
     {
-        return new ExchangeNode(configuration, (status, disk) -> service.apply(status));
+        return new ExchangeNode(configuration, new WakeupGroup(), (status, disk) -> service.apply(status));
     }
 
     private SnapshotSchedule newSnapshotSchedule(final SnapshotLog snapshots)
@@ -266,6 +271,7 @@ public final class ExchangeNode implements AutoCloseable
         }
         isClosing = true;
         final boolean isLeader = !hasFailed() && Cluster.Role.LEADER == role();
+        wakeupGroup.startPolling();
         statusServer.onStopping();
         CloseHelper.quietCloseAll(peerWatch, chainWatch, diskPurge, snapshotSchedule, backgroundSnapshot);
         CloseHelper.quietClose(consensusModule);
@@ -297,6 +303,7 @@ public final class ExchangeNode implements AutoCloseable
     public void abort()
     {
         isClosing = true;
+        wakeupGroup.startPolling();
         statusServer.onStopping();
         CloseHelper.quietCloseAll(peerWatch, chainWatch, diskPurge, snapshotSchedule, backgroundSnapshot);
         CloseHelper.quietClose(eventDisk);

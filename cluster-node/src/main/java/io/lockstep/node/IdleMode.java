@@ -6,18 +6,16 @@ import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * What an agent's thread does when it finds no work.
  */
 public enum IdleMode
 {
-    /**
-     * Looks again a few times, then sleeps until another thread of the node has done something. The thread that reads
-     * the sockets sleeps for half a millisecond at most.
-     */
+    /** Sleeps until a socket or another thread of the node has work for it: see {@link NodeWakeups}. */
     BACKOFF,
-    /** Parks for a millisecond at once. It costs the least processor time and the most latency. */
+    /** Polls once a millisecond. */
     PARK,
     /** Gives the core away and looks again: a core per agent, more or less. */
     YIELD,
@@ -25,54 +23,33 @@ public enum IdleMode
     SPIN;
 
     private static final long GROUP_COMMIT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long SOCKET_PARK_NS = TimeUnit.MICROSECONDS.toNanos(500);
-    private static final long WOKEN_PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
-     * What the archive's thread does between rounds. Where many nodes share few cores and a disk, and every block is
-     * forced to it, blocks are gathered first.
+     * Where many nodes share few cores and a disk, and every block is forced to it, a parking archive gathers blocks.
      *
-     * @param profile    of durability.
-     * @param neighbours other threads of the node.
-     * @return a new strategy.
+     * @param profile of durability.
+     * @param waking  supplies the strategy of {@link #BACKOFF}.
+     * @return the strategy of the archive's thread.
      */
-    IdleStrategy newArchiveStrategy(final Profile profile, final Neighbours neighbours)
+    IdleStrategy archiveStrategy(final Profile profile, final Supplier<IdleStrategy> waking)
     {
         return PARK == this && Profile.DURABLE == profile ?
-            new GroupCommitIdleStrategy(GROUP_COMMIT_PAUSE_NS) : newStrategy(neighbours);
+            new GroupCommitIdleStrategy(GROUP_COMMIT_PAUSE_NS) : strategy(waking);
     }
 
     /**
-     * What the thread does that reads the sockets.
-     *
-     * @param neighbours other threads of the node.
-     * @return a new strategy.
+     * @param waking supplies the strategy of {@link #BACKOFF}.
+     * @return the strategy of one agent's thread.
      */
-    IdleStrategy newDriverStrategy(final Neighbours neighbours)
+    IdleStrategy strategy(final Supplier<IdleStrategy> waking)
     {
-        return BACKOFF == this ? neighbours.newStrategy(SOCKET_PARK_NS) : newStrategy(neighbours);
-    }
-
-    /**
-     * @param neighbours other threads of the node.
-     * @return a new strategy; each agent needs its own.
-     */
-    IdleStrategy newStrategy(final Neighbours neighbours)
-    {
-        switch (this)
+        return switch (this)
         {
-            case BACKOFF:
-                return neighbours.newStrategy(WOKEN_PARK_NS);
-
-            case YIELD:
-                return YieldingIdleStrategy.INSTANCE;
-
-            case SPIN:
-                return BusySpinIdleStrategy.INSTANCE;
-
-            default:
-                return new SleepingIdleStrategy(PARK_NS);
-        }
+            case BACKOFF -> waking.get();
+            case YIELD -> YieldingIdleStrategy.INSTANCE;
+            case SPIN -> BusySpinIdleStrategy.INSTANCE;
+            default -> new SleepingIdleStrategy(PARK_NS);
+        };
     }
 }

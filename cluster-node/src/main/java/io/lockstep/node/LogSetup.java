@@ -6,6 +6,8 @@ import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.lockstep.idle.SelectedSendEndpoint;
+import io.lockstep.idle.WakeupGroup;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -25,6 +27,7 @@ final class LogSetup
     private static final long LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final LongSupplier monotonicNs;
+    private final WakeupGroup wakeupGroup;
     private final SetupFlyweight seen = new SetupFlyweight();
     /** Of the log that this node began last. */
     private final SetupFlyweight datagram = new SetupFlyweight(ByteBuffer.allocateDirect(SetupFlyweight.HEADER_LENGTH));
@@ -33,8 +36,9 @@ final class LogSetup
     private long begunAtNs;
     private long sentAtNs;
 
-    LogSetup(final LongSupplier monotonicNs)
+    LogSetup(final LongSupplier monotonicNs, final WakeupGroup wakeupGroup)
     {
+        this.wakeupGroup = wakeupGroup;
         this.monotonicNs = monotonicNs;
     }
 
@@ -84,11 +88,11 @@ final class LogSetup
     }
 
     /** Sends to the others, and sees what it sends. */
-    private final class Endpoint extends SendChannelEndpoint
+    private final class Endpoint extends SelectedSendEndpoint
     {
         Endpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context)
         {
-            super(channel, status, context);
+            super(channel, status, context, wakeupGroup);
         }
 
         @Override

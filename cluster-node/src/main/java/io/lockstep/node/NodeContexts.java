@@ -1,7 +1,9 @@
 package io.lockstep.node;
 
+import io.aeron.Aeron;
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
@@ -10,17 +12,19 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.idle.WakeupGroup;
 import io.lockstep.service.EventDisk;
 import io.lockstep.service.SnapshotFailure;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.io.File;
 import java.util.concurrent.TimeUnit;
@@ -57,9 +61,10 @@ final class NodeContexts
     private final NodeConfiguration configuration;
     private final Principals principals;
     private final AgentWatch watch;
-    private final Neighbours neighbours = new Neighbours();
+    private final WakeupGroup wakeupGroup;
+    private final NodeWakeups wakeups;
     private final ConsensusTasks consensusTasks = new ConsensusTasks();
-    private final LogSetup logSetup = new LogSetup(System::nanoTime);
+    private final LogSetup logSetup;
     private final LogEnd logEnd;
     private final ErrorHandler errorHandler;
     private final Runnable terminationHook;
@@ -74,6 +79,20 @@ final class NodeContexts
         final ErrorHandler errorHandler,
         final Runnable terminationHook)
     {
+        this(configuration, principals, watch, errorHandler, terminationHook, new WakeupGroup());
+    }
+
+    NodeContexts(
+        final NodeConfiguration configuration,
+        final Principals principals,
+        final AgentWatch watch,
+        final ErrorHandler errorHandler,
+        final Runnable terminationHook,
+        final WakeupGroup wakeupGroup)
+    {
+        this.wakeupGroup = wakeupGroup;
+        wakeups = new NodeWakeups(wakeupGroup);
+        logSetup = new LogSetup(System::nanoTime, wakeupGroup);
         this.configuration = configuration;
         this.principals = principals;
         logEnd = new LogEnd(configuration.self());
@@ -112,30 +131,34 @@ final class NodeContexts
 
     MediaDriver.Context mediaDriver()
     {
-        return new MediaDriver.Context()
+        final MediaDriver.Context context = new MediaDriver.Context()
+            .threadingMode(ThreadingMode.SHARED)
+            .sharedThreadFactory(watch.threadFactory("media-driver"))
+            .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10));
+        final IdleStrategy idleStrategy =
+            configuration.idleMode().strategy(() -> wakeupGroup.configure(context).sharedIdleStrategy());
+        return context
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .epochClock(SteadyClock.INSTANCE::timeMs)
-            .threadingMode(ThreadingMode.SHARED)
-            .sharedThreadFactory(watch.threadFactory("media-driver"))
-            .sharedIdleStrategy(logSetup.runWith(configuration.idleMode().newDriverStrategy(neighbours)))
+            .sharedIdleStrategy(logSetup.runWith(idleStrategy))
             .sendChannelEndpointSupplier(logSetup::newEndpoint)
-            .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10))
             .mtuLength(configuration.datagramBytes())
             .ipcTermBufferLength(IPC_TERM_LENGTH)
             .publicationTermBufferLength(PUBLICATION_TERM_LENGTH)
             .termBufferSparseFile(true)
             .spiesSimulateConnection(true)
-            .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
-                new DatagramGuard(channel, dispatcher, status, context, logEnd, new StaleCanvass(this::termEnd)))
+            .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramGuard(
+                channel, dispatcher, status, ctx, wakeupGroup, logEnd, new StaleCanvass(this::termEnd)))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);
     }
 
     Archive.Context archive()
     {
-        return new Archive.Context()
+        final Archive.Context context = new Archive.Context();
+        return context
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .archiveDir(archiveDir)
             .markFileDir(aeronDir)
@@ -151,7 +174,7 @@ final class NodeContexts
             .threadingMode(ArchiveThreadingMode.SHARED)
             .threadFactory(watch.threadFactory("archive"))
             .idleStrategySupplier(() ->
-                configuration.idleMode().newArchiveStrategy(configuration.profile(), neighbours))
+                configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context)))
             .fileSyncLevel(configuration.profile().fileSyncLevel())
             .catalogFileSyncLevel(configuration.profile().fileSyncLevel())
             .recordChecksum(Checksums.crc32c())
@@ -193,7 +216,7 @@ final class NodeContexts
             .fileSyncLevel(configuration.profile().fileSyncLevel())
             .epochClock(SteadyClock.INSTANCE::timeMs)
             .clusterClock(SteadyClock.INSTANCE)
-            .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
+            .timerServiceSupplier(wakeups::newTimerService)
             .maxConcurrentSessions(MAX_SESSIONS)
             .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
             .leaderHeartbeatTimeoutNs(leaderTimeoutNs)
@@ -206,7 +229,8 @@ final class NodeContexts
             .authenticatorSupplier(() -> new ChallengeAuthenticator(principals))
             .authorisationServiceSupplier(() -> ClusterAuthorisation.INSTANCE)
             .threadFactory(watch.threadFactory("consensus-module"))
-            .idleStrategySupplier(() -> consensusTasks.runWith(configuration.idleMode().newStrategy(neighbours)))
+            .idleStrategySupplier(() ->
+                consensusTasks.runWith(configuration.idleMode().strategy(() -> wakeups.consensusModule(context))))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);
     }
@@ -223,9 +247,24 @@ final class NodeContexts
             .serviceName("exchange")
             .epochClock(SteadyClock.INSTANCE::timeMs)
             .threadFactory(watch.threadFactory("exchange-service"))
-            .idleStrategySupplier(() -> refused.runWith(configuration.idleMode().newStrategy(neighbours)))
+            .idleStrategySupplier(() -> refused.runWith(configuration.idleMode().strategy(() -> wakeups.service(service))))
             .errorHandler((error) -> onServiceError(error, refused))
             .terminationHook(terminationHook);
+    }
+
+    /** The container would connect a client of its own, whose conductor wakes every 16 ms. */
+    ClusteredServiceContainer launchContainer(final ClusteredService service)
+    {
+        final ClusteredServiceContainer.Context context = container(service);
+        return ClusteredServiceContainer.launch(context
+            .ownsAeronClient(true)
+            .aeron(wakeupGroup.connect(new Aeron.Context()
+                .aeronDirectoryName(context.aeronDirectoryName())
+                .clientName(context.serviceName())
+                .epochClock(context.epochClock())
+                .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE)
+                .errorHandler(context.errorHandler())
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE))));
     }
 
     private void onServiceError(final Throwable error, final RefusedRecording refused)

@@ -80,6 +80,11 @@ class Egress
         }
     }
 
+    boolean hasWaiting()
+    {
+        return !behind.isEmpty();
+    }
+
     /** Sends what waits and can be taken. Called between commands. Returns the number of bytes that left. */
     int sendWaiting(final long leadershipTermId)
     {

@@ -256,6 +256,12 @@ final class EventRecording implements RecordedChannel
         return 1;
     }
 
+    @Override
+    public boolean hasUnpublished()
+    {
+        return batch.isReady();
+    }
+
     private void requireRecorded()
     {
         if (!publication.isConnected())

@@ -269,6 +269,16 @@ public final class ExchangeClusteredService implements ClusteredService
             farewells.send(cluster, nowNs);
     }
 
+    /**
+     * Asked on the service's thread before it sleeps.
+     *
+     * @return whether events or replies wait for {@link #doBackgroundWork}.
+     */
+    public boolean hasUnsentOutput()
+    {
+        return null != recording && recording.hasUnpublished() || egress.hasWaiting();
+    }
+
     @Override
     public void onTerminate(final Cluster cluster)
     {

@@ -33,6 +33,12 @@ interface RecordedChannel extends EventChannel, AutoCloseable
         return 0;
     }
 
+    /** Whether {@link #publish} has held events back. */
+    default boolean hasUnpublished()
+    {
+        return false;
+    }
+
     /** Wait until the stream is recorded up to a position. */
     void awaitRecorded(long position);
 

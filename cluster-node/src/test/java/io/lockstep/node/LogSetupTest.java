@@ -6,6 +6,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.protocol.SetupFlyweight;
+import io.lockstep.idle.WakeupGroup;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class LogSetupTest
     private static final int REPEATED = 20;
 
     private final AtomicLong nowNs = new AtomicLong();
-    private final LogSetup logSetup = new LogSetup(nowNs::get);
+    private final LogSetup logSetup = new LogSetup(nowNs::get, new WakeupGroup());
 
     @Test
     void shouldRepeatTheBeginOfTheLogOnly() throws IOException

@@ -1,0 +1,148 @@
+package io.lockstep.node;
+
+import io.aeron.archive.Archive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.TimerService;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusteredService;
+import io.lockstep.idle.AgentIdleStrategy;
+import io.lockstep.idle.WakeupGroup;
+import io.lockstep.service.ExchangeClusteredService;
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Says which of a node's threads wakes which. Each wakes only the next ones on a command's path, because a needless
+ * wake-up costs more processor time than the command.
+ * <pre>
+ * media driver     -&gt; consensus module (ingress, consensus messages), archive (all other streams)
+ * consensus module -&gt; media driver, archive (on the leader), service (when the commit position moves)
+ * archive          -&gt; consensus module (after a write), media driver (after a replay or a response)
+ * service          -&gt; archive (events), media driver (replies, on the leader)
+ * </pre>
+ */
+final class NodeWakeups
+{
+    private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
+    private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
+    /** The archive counts recorded bytes as work. This is a quarter of a receiver window. */
+    private static final int ARCHIVE_BROADCAST_BYTES = 32 * 1024;
+    private static final int HEARTBEATS_PER_TIMEOUT = 20;
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MIN_TIMER_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    private final WakeupGroup group;
+    private final AgentIdleStrategy consensus;
+    private final AgentIdleStrategy archive;
+    private final AgentIdleStrategy service;
+    private volatile boolean isLeader;
+    /** Of the consensus module's thread. */
+    private DeadlineTimerService timers;
+    private long commitPosition;
+    /** Of the archive's thread. */
+    private long writtenBytes;
+
+    NodeWakeups(final WakeupGroup group)
+    {
+        this.group = group;
+        consensus = group.newAgent(NodeWakeups::isForConsensusModule);
+        archive = group.newAgent((streamId) -> !isForConsensusModule(streamId));
+        service = group.newAgent((streamId) -> false);
+    }
+
+    private static boolean isForConsensusModule(final int streamId)
+    {
+        return INGRESS_STREAM_ID == streamId || CONSENSUS_STREAM_ID == streamId;
+    }
+
+    TimerService newTimerService(final TimeUnit timeUnit, final TimerService.TimerHandler handler)
+    {
+        timers = new DeadlineTimerService(new PriorityHeapTimerServiceSupplier().newInstance(timeUnit, handler));
+        return timers;
+    }
+
+    /** For a context that is concluded. */
+    IdleStrategy consensusModule(final ConsensusModule.Context context)
+    {
+        group.addMember(context.aeron());
+        // Heartbeats are sent only by a thread that is awake.
+        final long heartbeatIntervalNs = context.leaderHeartbeatTimeoutNs() / HEARTBEATS_PER_TIMEOUT;
+        return consensus
+            .onWork((workCount) -> onConsensusWork(context))
+            .timeoutNs(() -> Math.min(heartbeatIntervalNs, consensusTimeoutNs(context)));
+    }
+
+    private void onConsensusWork(final ConsensusModule.Context context)
+    {
+        final boolean leads = Cluster.Role.LEADER.code() == context.clusterNodeRoleCounter().get();
+        if (leads != isLeader)
+        {
+            isLeader = leads;
+        }
+        final long committed = context.commitPositionCounter().get();
+        final boolean hasCommitted = committed != commitPosition;
+        commitPosition = committed;
+        if (hasCommitted)
+        {
+            service.wake();
+        }
+        group.wakeDriver();
+        if (leads)
+        {
+            archive.wake();
+        }
+    }
+
+    private long consensusTimeoutNs(final ConsensusModule.Context context)
+    {
+        if (ElectionState.CLOSED.code() != context.electionStateCounter().get())
+        {
+            group.startPolling();
+        }
+        return isLeader ?
+            Math.max(MIN_TIMER_SLEEP_NS, timers.deadline() - context.clusterClock().time()) : Long.MAX_VALUE;
+    }
+
+    /** For a context that is concluded. */
+    IdleStrategy archive(final Archive.Context context)
+    {
+        group.addMember(context.aeron());
+        return archive
+            .onWork((workCount) -> onArchiveWork(workCount, context.totalWriteBytesCounter().get()))
+            .broadcastEvery(ARCHIVE_BROADCAST_BYTES);
+    }
+
+    private void onArchiveWork(final int workCount, final long totalWrittenBytes)
+    {
+        final long written = totalWrittenBytes - writtenBytes;
+        writtenBytes = totalWrittenBytes;
+        if (written > 0)
+        {
+            consensus.wake();
+        }
+        if (written != workCount)
+        {
+            group.wakeDriver();
+        }
+    }
+
+    IdleStrategy service(final ClusteredService clusteredService)
+    {
+        if (clusteredService instanceof ExchangeClusteredService exchange)
+        {
+            service.timeoutNs(() -> exchange.hasUnsentOutput() ? RETRY_NS : Long.MAX_VALUE);
+        }
+        return service.onWork((workCount) ->
+        {
+            if (isLeader)
+            {
+                group.wakeDriver();
+            }
+            archive.wake();
+        });
+    }
+}

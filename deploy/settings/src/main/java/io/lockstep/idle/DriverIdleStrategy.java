@@ -1,0 +1,86 @@
+package io.lockstep.idle;
+
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Blocks a media driver's thread in select, and switches its group between sleeping and polling.
+ */
+final class DriverIdleStrategy implements IdleStrategy
+{
+    /** Polling goes on this long after its last cause: the steps of a handshake follow each other sooner. */
+    private static final long POLLING_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Half of the smallest publication window, so a back-pressured publisher is woken before its window is empty. */
+    private static final int BROADCAST_BYTES = 16 * 1024;
+
+    private final WakeupGroup group;
+    private DriverMonitor monitor;
+    private long pollingDeadlineNs;
+    private int bytes;
+
+    DriverIdleStrategy(final WakeupGroup group)
+    {
+        this.group = group;
+    }
+
+    void start(final DriverMonitor driverMonitor)
+    {
+        monitor = driverMonitor;
+    }
+
+    @Override
+    public void idle(final int workCount)
+    {
+        final boolean hasControlTraffic = monitor.takeControlTraffic();
+        if (group.takePollingRequest() || hasControlTraffic || 0 == workCount && monitor.hasGap())
+        {
+            pollingDeadlineNs = System.nanoTime() + POLLING_PERIOD_NS;
+            if (!group.isPolling() || hasControlTraffic)
+            {
+                group.isPolling(true);
+                group.wakeConductors();
+                group.wakeAgents(null);
+            }
+        }
+        else if (group.isPolling() && System.nanoTime() - pollingDeadlineNs >= 0)
+        {
+            pollingDeadlineNs = System.nanoTime() + POLLING_PERIOD_NS;
+            group.isPolling(!monitor.scan(group::isMember));
+            // A request that came meanwhile has woken nobody.
+            group.wakeDriver();
+        }
+
+        if (workCount > 0)
+        {
+            onWork(workCount);
+        }
+        else
+        {
+            group.driver().sleep(monitor.takeShortSend() || group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs());
+        }
+    }
+
+    private void onWork(final int workCount)
+    {
+        bytes += workCount;
+        if (bytes >= BROADCAST_BYTES || group.isPolling())
+        {
+            bytes = 0;
+            group.wakeAgents(null);
+        }
+        group.driver().block(0);
+    }
+
+    @Override
+    public void idle()
+    {
+        idle(0);
+    }
+
+    @Override
+    public void reset()
+    {
+    }
+}

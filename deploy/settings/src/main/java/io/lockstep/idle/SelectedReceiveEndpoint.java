@@ -1,0 +1,94 @@
+package io.lockstep.idle;
+
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.ReceiveDestinationTransport;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+
+/**
+ * A subscription's socket that wakes the driver, and then the threads that read the stream.
+ */
+public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
+{
+    private final WakeupGroup group;
+    private final Readiness readiness = new Readiness();
+
+    /**
+     * @param channel    as Aeron passes it.
+     * @param dispatcher as Aeron passes it.
+     * @param status     as Aeron passes it.
+     * @param context    as Aeron passes it.
+     * @param group      of the driver.
+     */
+    public SelectedReceiveEndpoint(
+        final UdpChannel channel,
+        final DataPacketDispatcher dispatcher,
+        final AtomicCounter status,
+        final MediaDriver.Context context,
+        final WakeupGroup group)
+    {
+        super(channel, dispatcher, status, context);
+        this.group = group;
+    }
+
+    @Override
+    public void openChannel()
+    {
+        super.openChannel();
+        readiness.watch(group.driver(), receiveDatagramChannel());
+    }
+
+    /** A follower that had to catch up receives the log through such a socket from then on. */
+    @Override
+    public int addDestination(final ReceiveDestinationTransport transport)
+    {
+        group.driver().register(transport.receiveDatagramChannel(), () -> {});
+        return super.addDestination(transport);
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer)
+    {
+        return readiness.take() ? super.receive(buffer) : null;
+    }
+
+    @Override
+    public void onSetupMessage(
+        final SetupFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress srcAddress,
+        final int transportIndex)
+    {
+        super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
+        group.startPolling();
+    }
+
+    @Override
+    public int onDataPacket(
+        final DataHeaderFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress srcAddress,
+        final int transportIndex)
+    {
+        final int received = super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
+        if (!DataHeaderFlyweight.isHeartbeat(buffer, length))
+        {
+            group.onData(header.streamId());
+        }
+        else if (DataHeaderFlyweight.isEndOfStream(buffer))
+        {
+            group.startPolling();
+        }
+        return received;
+    }
+}

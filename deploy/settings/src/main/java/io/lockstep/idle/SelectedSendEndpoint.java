@@ -1,0 +1,47 @@
+package io.lockstep.idle;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+
+/**
+ * A publication's socket that wakes the driver for status messages and NAKs.
+ */
+public class SelectedSendEndpoint extends SendChannelEndpoint
+{
+    private final WakeupGroup group;
+    private final Readiness readiness = new Readiness();
+
+    /**
+     * @param channel as Aeron passes it.
+     * @param status  as Aeron passes it.
+     * @param context as Aeron passes it.
+     * @param group   of the driver.
+     */
+    public SelectedSendEndpoint(
+        final UdpChannel channel,
+        final AtomicCounter status,
+        final MediaDriver.Context context,
+        final WakeupGroup group)
+    {
+        super(channel, status, context);
+        this.group = group;
+    }
+
+    @Override
+    public void openChannel()
+    {
+        super.openChannel();
+        readiness.watch(group.driver(), receiveDatagramChannel());
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer)
+    {
+        return readiness.take() ? super.receive(buffer) : null;
+    }
+}
