@@ -21,7 +21,9 @@ final class AckSender extends Stoppable
     private static final Logger LOG = LoggerFactory.getLogger(AckSender.class);
     private static final long ACK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Acks get no answer, so an open session needs only its keep-alives. */
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long CONNECTING_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SettlementConfiguration configuration;
@@ -109,7 +111,7 @@ final class AckSender extends Stoppable
             }
             if (0 == work)
             {
-                pause(IDLE_NS);
+                pause(connected ? IDLE_NS : CONNECTING_IDLE_NS);
             }
         }
     }

@@ -3,11 +3,9 @@ package io.lockstep.settlement;
 import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.DriverTimeoutException;
+import io.lockstep.idle.WakeupGroup;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.SleepingIdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.slf4j.Logger;
@@ -98,11 +96,8 @@ public final class BridgeDriver
 
     private static MediaDriver launch(final String aeronDir)
     {
-        return MediaDriver.launch(new MediaDriver.Context()
+        return MediaDriver.launch(new WakeupGroup().configure(new MediaDriver.Context())
             .aeronDirectoryName(aeronDir)
-            .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1)))
-            .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10))
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .spiesSimulateConnection(false));

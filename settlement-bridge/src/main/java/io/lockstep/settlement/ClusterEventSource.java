@@ -3,6 +3,9 @@ package io.lockstep.settlement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.EventTail;
+import io.lockstep.idle.WakeupGroup;
+import io.lockstep.sbe.EventStream;
+import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +44,12 @@ public final class ClusterEventSource implements EventSource
         this.keyFile = keyFile;
         this.aeronDir = aeronDir;
         this.leaderPresent = leaderPresent;
+    }
+
+    @Override
+    public IdleStrategy newIdleStrategy()
+    {
+        return WakeupGroup.of(aeronDir).newAgent((streamId) -> EventStream.STREAM_ID == streamId);
     }
 
     @Override

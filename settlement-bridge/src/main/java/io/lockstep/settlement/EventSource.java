@@ -2,6 +2,8 @@ package io.lockstep.settlement;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * Where events come from: the cluster, or a test.
@@ -19,6 +21,14 @@ public interface EventSource
      * @throws Exception when it cannot be started.
      */
     Tail open(long chainId, Checkpoint checkpoint, EventHandler handler) throws Exception;
+
+    /**
+     * @return a new strategy for one thread that polls tails of this source for as long as it lives.
+     */
+    default IdleStrategy newIdleStrategy()
+    {
+        return new SleepingMillisIdleStrategy(1);
+    }
 
     /**
      * A running tail. Single-threaded.

@@ -4,6 +4,7 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.UnknownEventException;
+import io.lockstep.idle.Sleeper;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.journal.JournalDamagedException;
@@ -55,7 +56,8 @@ final class SinkRunner extends Stoppable
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_GATHERING_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long WAIT_FOR_JOURNAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Events end the sleep. This bounds the delay of the periodic checks. */
+    private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /** How long the journal may show nothing although it was told of more, before it counts as damaged. */
     private static final long HIDDEN_EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     /** A journal that is being rebuilt may be behind the store for a while; then it is worth saying. */
@@ -67,6 +69,7 @@ final class SinkRunner extends Stoppable
     private final EventSink sink;
     private final SinkStatus status;
     private final EventJournal journal;
+    private final Sleeper newEvents;
     private final EventSource recording;
     private final SinkOrders orders;
     private final Consumer<String> journalDamaged;
@@ -118,6 +121,7 @@ final class SinkRunner extends Stoppable
         this.sink = sink;
         this.status = status;
         this.journal = journal;
+        newEvents = journal.newSleeper();
         this.recording = recording;
         this.orders = orders;
         this.ordersReadNs = System.nanoTime() - CHECK_INTERVAL_NS;
@@ -423,7 +427,7 @@ final class SinkRunner extends Stoppable
             status.retrying(
                 "store is at event " + position.eventSeq() + ", ahead of the journal's " + journaled);
         }
-        pause(WAIT_FOR_JOURNAL_NS);
+        newEvents.sleep(MAX_SLEEP_NS);
         return Stage.WAITING;
     }
 
@@ -493,7 +497,7 @@ final class SinkRunner extends Stoppable
         else
         {
             requireNothingHidden();
-            pause(IDLE_NS);
+            newEvents.sleep(MAX_SLEEP_NS);
         }
         return Stage.FOLLOWING;
     }

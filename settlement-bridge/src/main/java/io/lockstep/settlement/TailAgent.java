@@ -9,6 +9,7 @@ import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.journal.JournalDamagedException;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,6 @@ final class TailAgent extends Stoppable
 {
     private static final Logger LOG = LoggerFactory.getLogger(TailAgent.class);
     private static final int FRAGMENT_LIMIT = 256;
-    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PURGE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long WAIT_FOR_SINKS_NS = TimeUnit.SECONDS.toNanos(10);
@@ -46,6 +46,7 @@ final class TailAgent extends Stoppable
     }
 
     private final EventSource source;
+    private final IdleStrategy idleStrategy;
     private final EventJournal journal;
     private final List<SinkStatus> sinks;
     private final AtomicReference<String> damage = new AtomicReference<>();
@@ -71,6 +72,7 @@ final class TailAgent extends Stoppable
     {
         super("tail");
         this.source = source;
+        idleStrategy = source.newIdleStrategy();
         this.journal = journal;
         this.sinks = sinks;
     }
@@ -256,10 +258,12 @@ final class TailAgent extends Stoppable
         {
             while (!isStopped() && null == damage.get())
             {
-                if (0 == tail.poll(FRAGMENT_LIMIT))
+                final int workCount = tail.poll(FRAGMENT_LIMIT);
+                if (workCount > 0)
                 {
-                    pause(IDLE_NS);
+                    journal.wakeReaders();
                 }
+                idleStrategy.idle(workCount);
                 node = tail.currentNode();
                 if (System.nanoTime() - purgeNs > 0)
                 {

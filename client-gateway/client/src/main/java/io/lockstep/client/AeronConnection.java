@@ -4,15 +4,12 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
+import io.lockstep.idle.WakeupGroup;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.SleepingIdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.io.File;
-import java.util.concurrent.TimeUnit;
 
 /**
  * An Aeron client to use: somebody else's, an own one at a running media driver, or an own one with a media driver in
@@ -20,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class AeronConnection implements AutoCloseable
 {
+    /** Fewer messages than fill a quarter of a receiver window, at which the driver sends a status message. */
+    private static final int MESSAGES_PER_WAKEUP = 32;
+
     private final Aeron sharedAeron;
     private final String aeronDirectoryName;
     private final String clientName;
@@ -27,6 +27,8 @@ final class AeronConnection implements AutoCloseable
     private MediaDriver mediaDriver;
     private Thread folderRemoval;
     private Aeron aeron;
+    private WakeupGroup wakeups = new WakeupGroup();
+    private int messagesSinceWakeup;
 
     AeronConnection(
         final Aeron sharedAeron,
@@ -68,16 +70,36 @@ final class AeronConnection implements AutoCloseable
         return null != sharedAeron ? sharedAeron.isClosed() : null == aeron || aeron.isClosed();
     }
 
+    /** A driver in this process sleeps until it is told of an offer. */
+    void onOffered()
+    {
+        wakeups.wakeDriver();
+    }
+
+    /** The sender stalls unless the driver sees that the receiver window has moved. */
+    void onReceived(final int messageCount)
+    {
+        messagesSinceWakeup += messageCount;
+        if (messagesSinceWakeup >= MESSAGES_PER_WAKEUP)
+        {
+            messagesSinceWakeup = 0;
+            wakeups.wakeDriver();
+        }
+    }
+
+    /** Aeron offers the messages of a handshake itself, so the driver has to poll for them. */
+    void onHandshake()
+    {
+        wakeups.startPolling();
+    }
+
     private void open()
     {
         String directoryName = aeronDirectoryName;
         if (null == directoryName)
         {
-            mediaDriver = MediaDriver.launch(new MediaDriver.Context()
+            mediaDriver = MediaDriver.launch(new WakeupGroup().configure(new MediaDriver.Context())
                 .aeronDirectoryName(CommonContext.generateRandomDirName())
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new SleepingIdleStrategy(TimeUnit.MICROSECONDS.toNanos(500)))
-                .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10))
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .errorHandler(errorHandler));
@@ -87,7 +109,8 @@ final class AeronConnection implements AutoCloseable
 
         try
         {
-            aeron = Aeron.connect(new Aeron.Context()
+            wakeups = WakeupGroup.of(directoryName);
+            aeron = wakeups.connect(new Aeron.Context()
                 .aeronDirectoryName(directoryName)
                 .clientName(clientName)
                 .errorHandler(errorHandler)
@@ -136,6 +159,7 @@ final class AeronConnection implements AutoCloseable
     /** {@inheritDoc} */
     public void close()
     {
+        wakeups.startPolling();
         CloseHelper.quietCloseAll(aeron, mediaDriver);
         forgetRemoval();
         aeron = null;

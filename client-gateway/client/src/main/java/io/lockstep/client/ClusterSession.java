@@ -79,6 +79,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
 
         if (result > 0)
         {
+            connection.onOffered();
             return OFFERED;
         }
         return Publication.BACK_PRESSURED == result || Publication.ADMIN_ACTION == result ?
@@ -157,6 +158,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
 
     private int pollConnect(final long nowNs)
     {
+        connection.onHandshake();
         try
         {
             final int step = asyncConnect.step();
@@ -189,6 +191,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
             {
                 final int work = cluster.pollEgress();
                 workCount += work;
+                connection.onReceived(work);
                 if (0 == work || isClosed || cluster.isClosed())
                 {
                     break;
@@ -207,6 +210,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
             {
                 keepAliveAtNs = nowNs +
                     (cluster.sendKeepAlive() ? context.keepAliveIntervalNs() : KEEP_ALIVE_RETRY_NS);
+                connection.onOffered();
                 workCount++;
             }
         }

@@ -217,6 +217,7 @@ public final class EventTail implements AutoCloseable
         }
         if (!node.isFollowing())
         {
+            connection.onHandshake();
             final int workCount = node.poll(nowNs);
             if (node.isFollowing())
             {
@@ -227,6 +228,7 @@ public final class EventTail implements AutoCloseable
         }
 
         final int received = node.image().controlledPoll(fragmentHandler, fragmentLimit);
+        connection.onReceived(received);
         if (null != problem)
         {
             final String reason = problem;

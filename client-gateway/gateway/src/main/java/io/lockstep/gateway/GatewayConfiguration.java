@@ -96,7 +96,7 @@ public final class GatewayConfiguration
     private static final Setting<Long> READ_TIMEOUT_MS =
         KEYS.add("read.timeout.ms", Rule.number(10, 60_000, "ms"), "2000", "wait of a read for the read model");
     private static final Setting<Idle> IDLE = KEYS.add("idle", Rule.choice(Idle.class), "backoff",
-        "what the cluster's thread does without work: backoff sleeps ever longer, up to 1 ms");
+        "what the cluster's thread does without work: backoff sleeps until a request or a message comes");
     private static final Setting<Long> PARK_US =
         KEYS.add("idle.park.us", Rule.number(1, 10_000, "microseconds"), "1000", "how long park sleeps");
     private static final Setting<Path> AERON_DIR =

@@ -19,7 +19,6 @@ import io.lockstep.gateway.websocket.WebSocketGate;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -49,7 +48,6 @@ public final class GatewayServer implements AutoCloseable
     private static final Logger LOGGER = LoggerFactory.getLogger(GatewayServer.class);
     private static final long SEND_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REHEARSAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long DRIVER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CLOSE_TIMEOUT_S = 15;
     private static final int FILE_QUEUE_LENGTH = 16;
     private static final int HISTORY_THREADS = 2;
@@ -109,7 +107,7 @@ public final class GatewayServer implements AutoCloseable
                     configuration.ingress(), configuration.archives(), configuration.keyFile(),
                     configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
                     configuration.maxInFlight(), configuration.modelFile()),
-                agent, idleStrategyOf(configuration), driverIdleStrategyOf(configuration));
+                agent, (waking) -> idleStrategyOf(configuration, waking));
             final ListenKeys listenKeys = new ListenKeys(SystemEpochClock.INSTANCE);
             final RequestGate gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
@@ -279,27 +277,14 @@ public final class GatewayServer implements AutoCloseable
             .build();
     }
 
-    private static IdleStrategy idleStrategyOf(final GatewayConfiguration configuration)
+    private static IdleStrategy idleStrategyOf(final GatewayConfiguration configuration, final IdleStrategy waking)
     {
         return switch (configuration.idle())
         {
-            case BACKOFF -> backoff();
+            case BACKOFF -> waking;
             case YIELD -> new YieldingIdleStrategy();
             case SPIN -> new BusySpinIdleStrategy();
             default -> new SleepingIdleStrategy(TimeUnit.MICROSECONDS.toNanos(configuration.parkUs()));
         };
-    }
-
-    /** Of the media driver, which the cluster's thread talks through. */
-    private static IdleStrategy driverIdleStrategyOf(final GatewayConfiguration configuration)
-    {
-        return GatewayConfiguration.Idle.BACKOFF == configuration.idle() ?
-            backoff() : new SleepingIdleStrategy(DRIVER_PARK_NS);
-    }
-
-    private static IdleStrategy backoff()
-    {
-        // Linux lets no thread sleep for less than 50 us: shorter parks would cost more and gain nothing.
-        return new BackoffIdleStrategy(10, 1, TimeUnit.MICROSECONDS.toNanos(64), DRIVER_PARK_NS);
     }
 }

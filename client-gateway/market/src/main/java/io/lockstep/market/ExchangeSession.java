@@ -2,17 +2,18 @@ package io.lockstep.market;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
+import io.lockstep.idle.WakeupGroup;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.RejectCode;
+import org.agrona.concurrent.IdleStrategy;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
@@ -22,10 +23,10 @@ import java.util.function.ToLongFunction;
  */
 final class ExchangeSession implements ExchangeListener, AutoCloseable
 {
-    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ExchangeClient client;
+    private final IdleStrategy idleStrategy;
     private final BooleanSupplier isStopped;
     private final Map<Integer, Balance> balances = new HashMap<>();
     private long awaited = ExchangeClient.BACK_PRESSURED;
@@ -45,10 +46,12 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
      * Start to connect; this does not wait for the exchange.
      *
      * @param context   of the client, all but the listener.
+     * @param wakeups   of the client's media driver.
      * @param isStopped ends whatever waits for the exchange, by a {@link StoppedException}.
      */
-    ExchangeSession(final ExchangeClient.Context context, final BooleanSupplier isStopped)
+    ExchangeSession(final ExchangeClient.Context context, final WakeupGroup wakeups, final BooleanSupplier isStopped)
     {
+        idleStrategy = wakeups.newAgent((streamId) -> true);
         this.isStopped = isStopped;
         client = ExchangeClient.connect(context.listener(this).connectTimeoutNs(0));
     }
@@ -161,14 +164,14 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         return workCount;
     }
 
-    /** Leave the processor to others for a little. */
+    /** Sleep until a message comes, or for a little. */
     void rest()
     {
         if (isStopped.getAsBoolean())
         {
             throw new StoppedException();
         }
-        LockSupport.parkNanos(IDLE_NS);
+        idleStrategy.idle(0);
     }
 
     /** Wait a moment before what was refused is asked for again. */

@@ -3,12 +3,10 @@ package io.lockstep.market;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.idle.WakeupGroup;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.SleepingIdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +29,6 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     private static final long ALONE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long IN_COMPANY_NS = TimeUnit.MILLISECONDS.toNanos(125);
     private static final long CANCEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long DRIVER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private final MarketConfiguration configuration;
     private final GatewayClient gateway;
@@ -55,12 +52,10 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     {
         this.configuration = configuration;
         gateway = new GatewayClient(configuration.gatewayUrl(), ApiKey.read(configuration.adminKeyFile()));
-        driver = MediaDriver.launch(new MediaDriver.Context()
+        final WakeupGroup wakeups = new WakeupGroup();
+        driver = MediaDriver.launch(wakeups.configure(new MediaDriver.Context())
             .aeronDirectoryName(configuration.aeronDirectory().isEmpty() ?
                 CommonContext.generateRandomDirName() : configuration.aeronDirectory())
-            .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(new SleepingIdleStrategy(DRIVER_PARK_NS))
-            .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10))
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .errorHandler(MarketMaker::onError));
@@ -73,7 +68,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
                     .aeronDirectoryName(driver.aeronDirectoryName())
                     .keyFile(configuration.keyFile())
                     .errorHandler(MarketMaker::onError),
-                this::mustLeave);
+                wakeups, this::mustLeave);
             session = opened;
             statusServer = new StatusServer(configuration.httpPort(), this);
         }

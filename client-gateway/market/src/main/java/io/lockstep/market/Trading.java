@@ -75,6 +75,7 @@ final class Trading
             if (unsent.isEmpty() && stepCount < end && nowNs - lastStepNs >= intervalNs)
             {
                 step();
+                sendUnsent();
                 lastStepNs = Math.max(lastStepNs + intervalNs, nowNs - intervalNs / 2);
             }
             session.poll();

@@ -1,6 +1,7 @@
 package io.lockstep.market;
 
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.idle.WakeupGroup;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 
@@ -39,7 +40,7 @@ final class NewMarket implements AutoCloseable
                 .ingressEndpoints(cluster.ingressEndpoints())
                 .aeronDirectoryName(cluster.clientAeronDirectoryName())
                 .keyFile(cluster.keyFile(TestPrincipals.GATEWAY)),
-            () -> false);
+            WakeupGroup.of(cluster.clientAeronDirectoryName()), () -> false);
     }
 
     ExchangeSession session()

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.journal;
 
 import io.lockstep.client.Checkpoint;
+import io.lockstep.idle.Sleeper;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.SettlementEvent;
@@ -30,7 +31,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 
@@ -64,6 +67,7 @@ public final class EventJournal implements AutoCloseable
     private final TimeProvider clock;
     private final UnsafeBuffer excerpt = new UnsafeBuffer(new byte[HEADER_LENGTH + EventStream.MAX_EVENT_LENGTH]);
     private final CRC32C crc = new CRC32C();
+    private final List<Sleeper> sleepers = new CopyOnWriteArrayList<>();
     private SingleChronicleQueue queue;
     private ExcerptAppender appender;
     private boolean readBackDue;
@@ -286,6 +290,22 @@ public final class EventJournal implements AutoCloseable
             firstEventSeq = newFirst;
             LOG.info("journal purged: {} files, first event is now {}", index, newFirst);
         }
+    }
+
+    /**
+     * @return a sleeper for one reader's thread, which {@link #wakeReaders} wakes.
+     */
+    public Sleeper newSleeper()
+    {
+        final Sleeper sleeper = new Sleeper();
+        sleepers.add(sleeper);
+        return sleeper;
+    }
+
+    /** Call this after a run of appends, so that the readers take it as one batch. */
+    public void wakeReaders()
+    {
+        sleepers.forEach(Sleeper::wake);
     }
 
     /**

@@ -157,6 +157,17 @@ public final class ClusterAgent implements Agent, ClusterPort
         return work;
     }
 
+    /** How long the thread may sleep after a duty cycle without work. Requests and messages end the sleep. */
+    long idleTimeoutNs()
+    {
+        // A lock that the cycle has waited for may have consumed the permit of a request's unpark.
+        if (!queue.isEmpty())
+        {
+            return 0;
+        }
+        return unsent.isEmpty() ? feed.idleTimeoutNs(lastCycleNs) : ModelObserver.POLL_INTERVAL_NS;
+    }
+
     /**
      * One poll takes ten fragments. All users' answers share the session, so they must not trickle out behind one
      * order's fills at the pace of the rest of the duty cycle.

@@ -2,23 +2,23 @@ package io.lockstep.gateway.cluster;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.idle.WakeupGroup;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Scrape;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * The media driver of this process and, over it, the agent with its session and its event tail, running. Close stops
@@ -37,25 +37,19 @@ public final class ClusterConnection implements AutoCloseable
     /**
      * Start; sessions are opened by and by, so this does not wait for the cluster.
      *
-     * @param settings           where the cluster is and who asks.
-     * @param agent              to run.
-     * @param idleStrategy       of the agent.
-     * @param driverIdleStrategy of the media driver.
+     * @param settings     where the cluster is and who asks.
+     * @param agent        to run.
+     * @param idleStrategy picks the agent's, given the one that sleeps until there is work.
      */
     public ClusterConnection(
-        final Settings settings,
-        final ClusterAgent agent,
-        final IdleStrategy idleStrategy,
-        final IdleStrategy driverIdleStrategy)
+        final Settings settings, final ClusterAgent agent, final UnaryOperator<IdleStrategy> idleStrategy)
     {
         final ErrorHandler errorHandler = (throwable) -> LOGGER.warn("cluster connection: {}", throwable.toString());
         final PrincipalKey key = PrincipalKey.read(settings.keyFile());
-        driver = MediaDriver.launch(new MediaDriver.Context()
+        final WakeupGroup wakeups = new WakeupGroup();
+        driver = MediaDriver.launch(wakeups.configure(new MediaDriver.Context())
             .aeronDirectoryName(settings.aeronDirectory().isEmpty() ?
                 CommonContext.generateRandomDirName() : settings.aeronDirectory())
-            .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(driverIdleStrategy)
-            .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10))
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .errorHandler(errorHandler));
@@ -93,8 +87,9 @@ public final class ClusterConnection implements AutoCloseable
                     .leaderPresent(session::isConnected)
                     .errorHandler(errorHandler))));
             agent.attach(new ExchangeClientLink(client), events);
+            final IdleStrategy waking = wakeups.newAgent((streamId) -> true).timeoutNs(agent::idleTimeoutNs);
             runner = new AgentRunner(
-                idleStrategy, (throwable) -> LOGGER.error("cluster agent failed", throwable), null, agent);
+                idleStrategy.apply(waking), (throwable) -> LOGGER.error("cluster agent failed", throwable), null, agent);
             AgentRunner.startOnThread(runner);
         }
         catch (final RuntimeException ex)

@@ -17,6 +17,12 @@ interface EventFeed extends AutoCloseable
         return 0;
     }
 
+    /** Whether {@link #onCycle} is in the middle of saving the model. */
+    default boolean isSaving()
+    {
+        return false;
+    }
+
     /** The first event that a gateway reads when it starts again; 0 when that is not known. */
     default long neededEventSeq()
     {

@@ -183,6 +183,16 @@ final class ModelFeed implements EventHandler
         }
     }
 
+    /** The time until {@link #track} has work without a new event. */
+    long idleTimeoutNs(final long nowNs)
+    {
+        if (!isObserved || null != fault || !model.isAtCommandBoundary())
+        {
+            return Long.MAX_VALUE;
+        }
+        return feed.isSaving() ? ModelObserver.POLL_INTERVAL_NS : observer.idleTimeoutNs(nowNs);
+    }
+
     private void tellObserver(final long nowNs)
     {
         if (!isObserved)

@@ -3,9 +3,14 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.gateway.model.ModelListener;
 import io.lockstep.gateway.model.ReadModel;
 
+import java.util.concurrent.TimeUnit;
+
 /** Follows the read model on its own thread, once it has caught up with the cluster. It must not block. */
 public interface ModelObserver extends ModelListener
 {
+    /** The sleep while work waits for room, or for a thread that does not signal. */
+    long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(250);
+
     /** Follows nothing. */
     ModelObserver NONE = new ModelObserver()
     {
@@ -28,6 +33,15 @@ public interface ModelObserver extends ModelListener
      */
     default void onCycle(final long nowNs)
     {
+    }
+
+    /**
+     * @param nowNs of the last {@link #onCycle}.
+     * @return the time until it needs the next one, unless events come first.
+     */
+    default long idleTimeoutNs(final long nowNs)
+    {
+        return Long.MAX_VALUE;
     }
 
     /** Called in place of {@link #onCycle} once the model has stopped for good, also before it was ready. */

@@ -54,6 +54,11 @@ final class ModelSaver implements AutoCloseable
         return neededEventSeq;
     }
 
+    boolean isSaving()
+    {
+        return null != writer;
+    }
+
     /** What the model began with. */
     void begin(final ModelStart start)
     {

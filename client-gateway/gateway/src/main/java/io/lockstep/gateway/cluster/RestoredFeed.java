@@ -181,6 +181,12 @@ final class RestoredFeed implements EventFeed, EventHandler
     }
 
     @Override
+    public boolean isSaving()
+    {
+        return saver.isSaving();
+    }
+
+    @Override
     public long neededEventSeq()
     {
         return saver.neededEventSeq();

@@ -96,6 +96,11 @@ final class EventQueue
         commandMessages = 0;
     }
 
+    boolean hasBacklog()
+    {
+        return !turns.isEmpty();
+    }
+
     /** Publishes a part of the backlogs. To be called between commands. */
     void drain(final long nowNs)
     {

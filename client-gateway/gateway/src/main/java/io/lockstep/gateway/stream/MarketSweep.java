@@ -43,6 +43,11 @@ final class MarketSweep
         return true;
     }
 
+    boolean isPending()
+    {
+        return isDue || isRunning();
+    }
+
     boolean isRunning()
     {
         return null != rest;

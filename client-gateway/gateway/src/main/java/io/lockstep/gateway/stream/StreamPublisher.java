@@ -192,6 +192,16 @@ public final class StreamPublisher implements ModelObserver
         outbox.send();
     }
 
+    @Override
+    public long idleTimeoutNs(final long nowNs)
+    {
+        if (tickSweep.isPending() || secondSweep.isPending())
+        {
+            return 0;
+        }
+        return queue.hasBacklog() ? POLL_INTERVAL_NS : nextTickNs - nowNs;
+    }
+
     /** A silent stream would look like a quiet market, so present and later readers are disconnected. */
     @Override
     public void onStopped(final long nowNs)
