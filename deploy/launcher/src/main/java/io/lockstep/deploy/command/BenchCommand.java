@@ -33,8 +33,8 @@ import java.util.function.Function;
     description = "Measure the core beside exchange-core, three nodes beside a cluster that only echoes, the " +
         "settlement bridge beside the stores' own clients, or the gateway beside a bare server: that of the running " +
         "exchange, else of one that is made for it. capacity fills an exchange with open orders and restarts its " +
-        "gateway. isolation measures one user's orders while another floods the gateway. bench core --help says " +
-        "more, and so on.")
+        "gateway. isolation measures one user's orders while another floods the gateway. idle prints the " +
+        "processor time of the running exchange. bench core --help says more, and so on.")
 public final class BenchCommand implements Callable<Integer>
 {
     private static final String CORE = "core";
@@ -43,6 +43,7 @@ public final class BenchCommand implements Callable<Integer>
     private static final String SETTLEMENT = "settlement";
     private static final String CAPACITY = "capacity";
     private static final String ISOLATION = "isolation";
+    private static final String IDLE = "idle";
     private static final Set<String> NODES_AND_GATEWAY =
         Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY);
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
@@ -51,7 +52,7 @@ public final class BenchCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT",
-        description = "core, cluster, gateway, settlement, capacity or isolation.")
+        description = "core, cluster, gateway, settlement, capacity, isolation or idle.")
     private String what;
 
     @Unmatched
@@ -81,13 +82,19 @@ public final class BenchCommand implements Callable<Integer>
             case GATEWAY -> gateway(sources);
             case SETTLEMENT -> settlement(sources);
             case ISOLATION -> isolation(sources);
-            case CAPACITY -> new CommandLine(new CapacityBench(sources))
-                .setExecutionExceptionHandler(spec.commandLine().getExecutionExceptionHandler())
-                .execute(arguments.toArray(String[]::new));
+            case CAPACITY -> execute(new CapacityBench(sources));
+            case IDLE -> execute(new IdleBench(sources, instanceOption.instance()));
             default -> throw new ParameterException(spec.commandLine(),
                 "bench what? There are: " +
-                String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION));
+                String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION, IDLE));
         };
+    }
+
+    private int execute(final Callable<Integer> bench)
+    {
+        return new CommandLine(bench)
+            .setExecutionExceptionHandler(spec.commandLine().getExecutionExceptionHandler())
+            .execute(arguments.toArray(String[]::new));
     }
 
     private static int run(final List<String> command)
