@@ -21,7 +21,7 @@ node:
   tolerations: []
   settings:
     profile: durable
-    idle: park
+    idle: backoff
     start.requires.peers: 2
 
 gateway:
