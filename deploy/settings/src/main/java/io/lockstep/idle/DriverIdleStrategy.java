@@ -34,7 +34,9 @@ final class DriverIdleStrategy implements IdleStrategy
     public void idle(final int workCount)
     {
         final boolean hasControlTraffic = monitor.takeControlTraffic();
-        if (group.takePollingRequest() || hasControlTraffic || 0 == workCount && monitor.hasGap())
+        // While the group polls, the counters of the last scan may have been reused for something else.
+        final boolean hasGap = 0 == workCount && !group.isPolling() && monitor.hasGap();
+        if (group.takePollingRequest() || hasControlTraffic || hasGap)
         {
             pollingDeadlineNs = System.nanoTime() + POLLING_PERIOD_NS;
             if (!group.isPolling() || hasControlTraffic)
