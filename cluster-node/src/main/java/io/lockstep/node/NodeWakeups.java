@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import io.aeron.Counter;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
@@ -24,6 +25,8 @@ import java.util.concurrent.TimeUnit;
  * archive          -&gt; consensus module (after a write), media driver (after a replay or a response)
  * service          -&gt; archive (events), media driver (replies, on the leader)
  * </pre>
+ * Nobody waits for the service of a follower whose events no client replays. It applies the log in batches, whenever
+ * all threads are woken or its sleep ends.
  */
 final class NodeWakeups
 {
@@ -40,6 +43,7 @@ final class NodeWakeups
     private final AgentIdleStrategy archive;
     private final AgentIdleStrategy service;
     private volatile boolean isLeader;
+    private volatile Counter replaySessions;
     /** Of the consensus module's thread. */
     private DeadlineTimerService timers;
     private long commitPosition;
@@ -86,7 +90,7 @@ final class NodeWakeups
         final long committed = context.commitPositionCounter().get();
         final boolean hasCommitted = committed != commitPosition;
         commitPosition = committed;
-        if (hasCommitted)
+        if (hasCommitted && (leads || replaySessions.get() > 0))
         {
             service.wake();
         }
@@ -111,6 +115,7 @@ final class NodeWakeups
     IdleStrategy archive(final Archive.Context context)
     {
         group.addMember(context.aeron());
+        replaySessions = context.replaySessionCounter();
         return archive
             .onWork((workCount) -> onArchiveWork(workCount, context.totalWriteBytesCounter().get()))
             .broadcastEvery(ARCHIVE_BROADCAST_BYTES);

@@ -40,10 +40,16 @@ final class Peer
     /** The same, to be read while the node writes it. */
     static InputStream open(final NodeConfiguration.Member member, final String path) throws IOException
     {
+        return open(member, path, TIMEOUT_MS);
+    }
+
+    static InputStream open(final NodeConfiguration.Member member, final String path, final int readTimeoutMs)
+        throws IOException
+    {
         final HttpURLConnection connection =
             (HttpURLConnection)URI.create("http://" + member.httpEndpoint() + path).toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
+        connection.setReadTimeout(readTimeoutMs);
         return connection.getInputStream();
     }
 

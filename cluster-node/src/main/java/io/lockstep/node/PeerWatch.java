@@ -20,6 +20,8 @@ final class PeerWatch implements AutoCloseable
     /** A process that ends closes its port at about the same time as its connections. */
     private static final long CLOSING_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long DISTURBED_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** A silent lifeline is opened again after this time, because a machine that loses power closes nothing. */
+    private static final int RENEWAL_MS = 10_000;
 
     private final List<Thread> threads = new ArrayList<>();
     private final Consumer<NodeConfiguration.Member> onEnd;
@@ -54,7 +56,7 @@ final class PeerWatch implements AutoCloseable
         while (!isClosed)
         {
             long pauseNs = CLOSING_NS;
-            try (InputStream lifeline = Peer.open(member, "/lifeline"))
+            try (InputStream lifeline = Peer.open(member, "/lifeline", RENEWAL_MS))
             {
                 int word = read(lifeline);
                 while (Lifelines.ALIVE == word)
