@@ -247,7 +247,8 @@ final class NodeContexts
             .serviceName("exchange")
             .epochClock(SteadyClock.INSTANCE::timeMs)
             .threadFactory(watch.threadFactory("exchange-service"))
-            .idleStrategySupplier(() -> refused.runWith(configuration.idleMode().strategy(() -> wakeups.service(service))))
+            .idleStrategySupplier(() ->
+                refused.runWith(configuration.idleMode().strategy(() -> wakeups.service(service))))
             .errorHandler((error) -> onServiceError(error, refused))
             .terminationHook(terminationHook);
     }

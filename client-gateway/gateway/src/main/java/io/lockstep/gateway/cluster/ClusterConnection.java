@@ -89,7 +89,7 @@ public final class ClusterConnection implements AutoCloseable
             agent.attach(new ExchangeClientLink(client), events);
             final IdleStrategy waking = wakeups.newAgent((streamId) -> true).timeoutNs(agent::idleTimeoutNs);
             runner = new AgentRunner(
-                idleStrategy.apply(waking), (throwable) -> LOGGER.error("cluster agent failed", throwable), null, agent);
+                idleStrategy.apply(waking), (error) -> LOGGER.error("cluster agent failed", error), null, agent);
             AgentRunner.startOnThread(runner);
         }
         catch (final RuntimeException ex)
