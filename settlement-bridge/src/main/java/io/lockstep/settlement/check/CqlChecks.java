@@ -53,6 +53,14 @@ final class CqlChecks
                 runOnScratchTables();
             }
         }
+        catch (final RuntimeException ex)
+        {
+            // The store went away between two checks.
+            report.connect("cql remaining checks", () ->
+            {
+                throw ex;
+            });
+        }
         finally
         {
             if (null != session)
