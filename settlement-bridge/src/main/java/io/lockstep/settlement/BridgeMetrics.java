@@ -34,6 +34,12 @@ final class BridgeMetrics
         "Time from a command to its event here, or in a store. Needs clocks that agree.", "stage");
     private static final Metric SILENCE = LIST.gauge(
         "lockstep_bridge_silence_seconds", "Time since the last event was received. An exchange at rest has none.");
+    private static final Metric OPERATIONS = LIST.counter("lockstep_bridge_operations_total",
+        "Records of balance.operations that were answered as applied or refused.", "result");
+    private static final Metric OPERATIONS_WAITING = LIST.gauge("lockstep_bridge_operations_waiting",
+        "Unanswered records in this bridge's partitions of balance.operations, at its last poll.");
+    private static final Metric OPERATIONS_STALLED = LIST.gauge("lockstep_bridge_operations_stalled_seconds",
+        "Time since the bridge last answered records of balance.operations or found none waiting.");
 
     private static final int WORKS = 0;
     private static final int HALTED = 2;
@@ -46,6 +52,7 @@ final class BridgeMetrics
     private final TailAgent tail;
     private final List<SinkRunner> sinks;
     private final AckSender acks;
+    private final OperationsAgent operations;
     private final ProcessMetrics process;
     private final CountersReader counters;
 
@@ -55,17 +62,20 @@ final class BridgeMetrics
      * @param tail       to report.
      * @param sinks      to report.
      * @param acks       to report.
+     * @param operations to report, or null when the bridge takes none.
      */
     BridgeMetrics(
         final Path journalDir,
         final MediaDriver driver,
         final TailAgent tail,
         final List<SinkRunner> sinks,
-        final AckSender acks)
+        final AckSender acks,
+        final OperationsAgent operations)
     {
         this.tail = tail;
         this.sinks = sinks;
         this.acks = acks;
+        this.operations = operations;
         this.process = new ProcessMetrics(Map.of("journal.dir", journalDir));
         this.counters = null == driver ? null :
             new CountersReader(driver.context().countersMetaDataBuffer(), driver.context().countersValuesBuffer());
@@ -107,6 +117,13 @@ final class BridgeMetrics
             {
                 scrape.add(EVENT_SEQ, status.position().eventSeq(), sink.name());
             }
+        }
+        if (null != operations)
+        {
+            scrape.add(OPERATIONS, operations.counts().applied(), "applied")
+                .add(OPERATIONS, operations.counts().refused(), "refused")
+                .add(OPERATIONS_WAITING, operations.counts().waiting())
+                .add(OPERATIONS_STALLED, operations.stalledNs() / 1e9);
         }
         process.addTo(scrape);
         if (null != counters)

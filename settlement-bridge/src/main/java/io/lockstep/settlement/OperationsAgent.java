@@ -5,7 +5,9 @@ import io.lockstep.settlement.operations.OperationCounts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Drives {@link BalanceOperations} on a thread of its own. Whatever goes wrong, it is opened again.
@@ -18,6 +20,8 @@ final class OperationsAgent extends Stoppable
     private final SettlementConfiguration configuration;
     private final SinkStatus status = new SinkStatus();
     private final OperationCounts counts = new OperationCounts();
+    private final Consumer<BalanceOperations.FailPoint> failPoints = FailPoints.fromProperty();
+    private volatile long workedNs = System.nanoTime();
 
     /**
      * @param configuration with the key of a cashier.
@@ -38,12 +42,18 @@ final class OperationsAgent extends Stoppable
         return counts;
     }
 
+    /** Also grows while the thread hangs, which its state does not show. */
+    long stalledNs()
+    {
+        return System.nanoTime() - workedNs;
+    }
+
     @Override
     public void run()
     {
         while (!isStopped())
         {
-            try (BalanceOperations operations = new BalanceOperations(configuration, this::isStopped))
+            try (BalanceOperations operations = new BalanceOperations(configuration, this::isStopped, failPoints))
             {
                 while (!isStopped())
                 {
@@ -51,6 +61,7 @@ final class OperationsAgent extends Stoppable
                     if (operations.isWorking())
                     {
                         status.running();
+                        workedNs = System.nanoTime();
                     }
                 }
             }
@@ -66,7 +77,7 @@ final class OperationsAgent extends Stoppable
     {
         if (!isStopped())
         {
-            final String reason = ex.toString();
+            final String reason = (ex instanceof ExecutionException ? ex.getCause() : ex).toString();
             if (!reason.equals(status.error()))
             {
                 LOG.warn("balance.operations will be opened again until it works: {}", reason);

@@ -7,6 +7,7 @@ import io.lockstep.settlement.cql.KeyRange;
 import io.lockstep.settlement.cql.RetentionLimit;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.kafka.KafkaSink;
+import io.lockstep.settlement.kafka.NativeCodecs;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,8 @@ import java.util.stream.Stream;
  * The bridge's process. One thread tails the cluster into the journal, one thread drives each sink, one thread sends
  * acknowledgements; they share volatile figures and the journal only.
  * <p>
- * Exit codes: 0 after SIGTERM, 1 when it failed to start, 2 for a bad command line or configuration.
+ * Exit codes: 0 after SIGTERM, 1 when it failed to start or a thread died, 2 for a bad command line or
+ * configuration.
  */
 public final class SettlementBridge implements AutoCloseable
 {
@@ -51,6 +53,7 @@ public final class SettlementBridge implements AutoCloseable
     {
         identity = WriterIdentity.open(configuration.journalDir());
         driver = BridgeDriver.launchUnlessRunning(configuration.aeronDir(), configuration.journalDir());
+        NativeCodecs.prepareBridge(configuration);
         journal = EventJournal.open(configuration.journalDir());
         final List<SinkStatus> statuses =
             Stream.generate(SinkStatus::new).limit(1L + configuration.cqlRanges()).toList();
@@ -75,7 +78,7 @@ public final class SettlementBridge implements AutoCloseable
         operations = null == configuration.operationsKeyFile() ? null : new OperationsAgent(configuration);
         statusServer = new StatusServer(
             configuration.httpHost(), configuration.httpPort(), tail, runners, acks, operations,
-            new BridgeMetrics(configuration.journalDir(), driver, tail, runners, acks));
+            new BridgeMetrics(configuration.journalDir(), driver, tail, runners, acks, operations));
         runners.forEach(SinkRunner::start);
         tail.start();
         acks.start();
@@ -146,6 +149,7 @@ public final class SettlementBridge implements AutoCloseable
         }
         final CountDownLatch stop = new CountDownLatch(1);
         final CountDownLatch stopped = new CountDownLatch(1);
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onThreadDeath(thread, failure, stop));
         Runtime.getRuntime().addShutdownHook(new Thread(() ->
         {
             stop.countDown();
@@ -178,6 +182,25 @@ public final class SettlementBridge implements AutoCloseable
         finally
         {
             stopped.countDown();
+        }
+    }
+
+    /** A process without one of its threads would look alive to its supervisor. Every store survives a crash. */
+    private static void onThreadDeath(final Thread thread, final Throwable failure, final CountDownLatch stop)
+    {
+        if (0 == stop.getCount())
+        {
+            LOG.warn("thread {} died during the shutdown", thread.getName(), failure);
+            return;
+        }
+        try
+        {
+            LOG.error("ALARM thread {} died, so the bridge exits", thread.getName(), failure);
+            flushLog();
+        }
+        finally
+        {
+            Runtime.getRuntime().halt(EXIT_FAILED);
         }
     }
 

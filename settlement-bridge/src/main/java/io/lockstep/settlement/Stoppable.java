@@ -17,8 +17,17 @@ abstract class Stoppable implements Runnable, AutoCloseable
 
     Stoppable(final String threadName)
     {
-        thread = new Thread(this, threadName);
+        thread = new Thread(this::runUntilStopped, threadName);
         thread.setDaemon(true);
+    }
+
+    private void runUntilStopped()
+    {
+        run();
+        if (!stopped)
+        {
+            throw new IllegalStateException("the loop ended without being stopped");
+        }
     }
 
     final void start()

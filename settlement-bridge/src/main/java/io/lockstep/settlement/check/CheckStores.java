@@ -2,6 +2,7 @@ package io.lockstep.settlement.check;
 
 import io.lockstep.settlement.SettlementBridge;
 import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.kafka.NativeCodecs;
 
 import java.util.Arrays;
 import java.util.List;
@@ -47,6 +48,11 @@ public final class CheckStores
         if (stores.contains("cql"))
         {
             new CqlChecks(configuration, runId, report).run();
+        }
+        if (stores.contains("kafka"))
+        {
+            NativeCodecs.prepareTool(configuration);
+            new KafkaChecks(configuration, runId, report).run();
         }
         System.exit(report.finish());
     }

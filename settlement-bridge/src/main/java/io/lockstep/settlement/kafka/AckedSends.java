@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,8 +28,8 @@ import java.util.function.LongSupplier;
  * <p>
  * The first record to each partition is acknowledged before others follow it, and the first after a long pause too. A
  * broker forgets a producer that was quiet for a day, and then takes any of several batches in flight for the first, as
- * it does with a topic just made. Offsets of a partition that is {@link #expect}ed must be dense from there: if
- * they are not, somebody else writes, or a request of an earlier session came late, and the tail must be read again.
+ * it does with a topic just made. Offsets of a partition that is {@link #expect}ed must be dense from there. A
+ * higher offset means another writer, and a lower one means that the brokers lost acknowledged records.
  */
 final class AckedSends
 {
@@ -40,18 +38,19 @@ final class AckedSends
     /** Well below the day after which a broker forgets a producer (producer.id.expiration.ms). */
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long ANY_OFFSET = -1;
-    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Acknowledgements unpark the waiting thread; this only paces the checks for a stall. */
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Producer<byte[], byte[]> producer;
     private final SinkStatus status;
-    private final Thread owner = Thread.currentThread();
     private final LongSupplier nanoClock;
     private final Map<String, List<Target>> targets = new HashMap<>();
-    /** Partitions that have had a first record. */
-    private final Set<TopicPartition> begun = ConcurrentHashMap.newKeySet();
     private final AtomicLong acked = new AtomicLong();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
-    private long sent;
+    private volatile long sent;
+    private volatile Thread waiter;
+    /** A send has failed, so not all will be acknowledged. */
+    private volatile boolean isBroken;
 
     /** Records that can be waited for together. */
     static final class Group
@@ -90,14 +89,6 @@ final class AckedSends
     }
 
     /**
-     * @param partition that has records. It must not begin again, as one does that somebody deletes and makes anew.
-     */
-    void markBegun(final TopicPartition partition)
-    {
-        begun.add(partition);
-    }
-
-    /**
      * @param partition that nobody else writes to.
      * @param offset    that its next record must get.
      */
@@ -129,7 +120,6 @@ final class AckedSends
     Group send(final List<ProducerRecord<byte[], byte[]>> records) throws Exception
     {
         final Group group = new Group(records.size());
-        final Callback uncheckedAck = (metadata, exception) -> onAck(metadata, exception, ANY_OFFSET, group);
         long nowNs = nanoClock.getAsLong();
         for (final ProducerRecord<byte[], byte[]> record : records)
         {
@@ -139,15 +129,8 @@ final class AckedSends
             target.sentNs = nowNs;
             final long offset = target.nextOffset;
             sent++;
-            if (ANY_OFFSET == offset)
-            {
-                send(record, uncheckedAck);
-            }
-            else
-            {
-                target.nextOffset++;
-                send(record, (metadata, exception) -> onAck(metadata, exception, offset, group));
-            }
+            target.nextOffset += ANY_OFFSET == offset ? 0 : 1;
+            send(record, (metadata, exception) -> onAck(metadata, exception, offset, group));
             if (isFirst)
             {
                 await();
@@ -178,27 +161,34 @@ final class AckedSends
         if (null != exception)
         {
             failure.compareAndSet(null, exception);
+            isBroken = true;
             // Else the producer would send what follows the lost records, and leave a gap.
             producer.close(Duration.ZERO);
-            LockSupport.unpark(owner);
+            LockSupport.unpark(waiter);
             return;
         }
-        if (0 == metadata.offset() && !begun.add(new TopicPartition(metadata.topic(), metadata.partition())))
+        if (ANY_OFFSET != expectedOffset && metadata.offset() != expectedOffset)
         {
-            failure.compareAndSet(null, new SinkHaltedException("somebody deleted " + metadata.topic() +
-                " and made it anew while this bridge wrote, so it lacks what was there before; fill it again: " +
-                "settlement rebuild-topic " + metadata.topic()));
+            failure.compareAndSet(null, misplaced(metadata, expectedOffset));
         }
-        else if (ANY_OFFSET != expectedOffset && metadata.offset() != expectedOffset)
+        final boolean isLast = acked.incrementAndGet() == sent;
+        if (0 == group.missing.decrementAndGet() || isLast)
         {
-            failure.compareAndSet(null, new KafkaException(metadata + " acknowledged where offset " + expectedOffset +
-                " was expected: another writer"));
+            LockSupport.unpark(waiter);
         }
-        acked.incrementAndGet();
-        if (0 == group.missing.decrementAndGet())
+    }
+
+    private static Exception misplaced(final RecordMetadata metadata, final long expectedOffset)
+    {
+        if (!metadata.hasOffset() || metadata.offset() > expectedOffset)
         {
-            LockSupport.unpark(owner);
+            return new KafkaException(
+                metadata + " acknowledged where offset " + expectedOffset + " was expected: another writer");
         }
+        // The newest record now hides the gap, so reading the tail again would not find it.
+        return new SinkHaltedException(metadata.topic() + " has lost acknowledged records, or was deleted and made " +
+            "anew: partition " + metadata.partition() + " went back from offset " + expectedOffset + " to " +
+            metadata.offset() + "; fill it again: settlement rebuild-topic " + metadata.topic());
     }
 
     /** Wait for all. */
@@ -215,6 +205,7 @@ final class AckedSends
 
     private void await(final BooleanSupplier isDone) throws Exception
     {
+        waiter = Thread.currentThread();
         long progress = acked.get();
         long progressNs = System.nanoTime();
         while (!isDone.getAsBoolean())
@@ -254,11 +245,17 @@ final class AckedSends
     }
 
     /**
-     * @return whether all that was sent is acknowledged.
+     * @return whether all that was sent is acknowledged within the timeout.
      */
-    boolean isSettled()
+    boolean drain(final Duration timeout)
     {
-        return null == failure.get() && acked.get() == sent;
+        waiter = Thread.currentThread();
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
+        while (acked.get() != sent && !isBroken && System.nanoTime() - deadlineNs < 0)
+        {
+            LockSupport.parkNanos(STEP_NS);
+        }
+        return acked.get() == sent;
     }
 
     void close(final Duration timeout)

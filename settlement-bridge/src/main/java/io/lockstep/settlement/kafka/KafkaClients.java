@@ -4,8 +4,11 @@ import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.StoreAccess;
 import io.lockstep.settlement.SettlementConfiguration;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +18,11 @@ import java.util.Map;
  */
 public final class KafkaClients
 {
+    /** Of a call with all its retries. */
+    static final int API_TIMEOUT_MS = 15_000;
+
     private static final int REQUEST_TIMEOUT_MS = 10_000;
+    private static final int GROUP_TIMEOUT_MS = 10_000;
 
     private KafkaClients()
     {
@@ -39,6 +46,35 @@ public final class KafkaClients
         }
         secure(all, configuration.kafkaAccess(), configuration.kafkaSaslMechanism());
         return all;
+    }
+
+    /**
+     * @param configuration with the brokers.
+     * @return a client whose calls time out.
+     */
+    public static Admin admin(final SettlementConfiguration configuration)
+    {
+        return Admin.create(settings(configuration, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS));
+    }
+
+    /**
+     * @param configuration with the brokers.
+     * @param group         to join.
+     * @return settings of the consumer that reads operations.
+     */
+    public static Map<String, Object> groupSettings(final SettlementConfiguration configuration, final String group)
+    {
+        return settings(configuration,
+            ConsumerConfig.GROUP_ID_CONFIG, group,
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
+            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
+            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
+            ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed",
+            // A process that dies holds up its partitions for this long.
+            ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, GROUP_TIMEOUT_MS,
+            ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, GROUP_TIMEOUT_MS,
+            ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class,
+            ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     }
 
     private static void secure(final Map<String, Object> settings, final StoreAccess access, final String mechanism)

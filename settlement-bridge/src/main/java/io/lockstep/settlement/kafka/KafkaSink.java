@@ -13,17 +13,13 @@ import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.SinkHaltedException;
 import io.lockstep.settlement.SinkPosition;
 import io.lockstep.settlement.SinkStatus;
+import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,8 +37,8 @@ import java.util.function.Consumer;
  * <p>
  * Of each batch first reference.data and balance.events are written and acknowledged, then engine.outputs. So the last
  * record of engine.outputs is the position, and what the others hold beyond it is not written again. Within a session
- * the idempotent producer neither loses, doubles nor reorders; across sessions the tails that are read at
- * {@link #open()} take its place. Single-threaded.
+ * the idempotent producer neither loses, doubles nor reorders. A new session fences the earlier ones by the
+ * {@link WriterLease}, and resumes from the {@link SettledEnds} of the partitions. Single-threaded.
  */
 public final class KafkaSink implements EventSink
 {
@@ -58,30 +54,32 @@ public final class KafkaSink implements EventSink
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
-    private static final int REQUEST_TIMEOUT_MS = 10_000;
     /** A send that blocks longer, for want of metadata or memory, is given up: the sink's way on is to be reopened. */
     private static final int MAX_BLOCK_MS = 5_000;
     /** Few enough that the broker has work while others are made, and enough for large requests. */
     private static final int PART_EVENTS = 500;
-    private static final int ADMIN_TIMEOUT_MS = 15_000;
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
+    /** Without it the first record leaves alone, and a part costs the broker several requests instead of one. */
+    private static final int LINGER_MS = 1;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
     private static final long END_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
     private static final TopicPartition OUTPUTS = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
 
     private final SettlementConfiguration configuration;
     private final SinkStatus status;
     private final Consumer<FailPoint> failPoints;
-    private final WriterLease lease;
+    private final String owner;
     private final EventView view = new EventView();
     private final ReferenceData referenceData = new ReferenceData();
     private final BalanceEventJson json = new BalanceEventJson();
     private final List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+    private WriterLease lease;
     private byte[] chainIdText;
     private byte[] eventSeqText;
     private long timestampMs;
     private long endSeenNs;
+    /** Null until this session may write. */
     private WrittenRecords written;
-    private KafkaConsumer<byte[], byte[]> consumer;
+    private TopicTails tails;
     private AckedSends sends;
     private String otherWriter;
     private SinkPosition held;
@@ -112,7 +110,7 @@ public final class KafkaSink implements EventSink
         final String owner,
         final Consumer<FailPoint> failPoints)
     {
-        this.lease = new WriterLease(owner);
+        this.owner = owner;
         this.configuration = configuration;
         this.status = status;
         this.failPoints = failPoints;
@@ -130,21 +128,19 @@ public final class KafkaSink implements EventSink
         return TimeUnit.MILLISECONDS.toNanos(configuration.kafkaBatchIntervalMs());
     }
 
-    private Admin admin()
-    {
-        return Admin.create(KafkaClients.settings(configuration,
-            AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS,
-            AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS));
-    }
-
     @Override
     public SinkPosition open() throws Exception
     {
-        try (Admin admin = admin())
+        if (null == lease)
         {
-            KafkaTopics.ensure(admin, configuration);
+            lease = new WriterLease(
+                new TopicPartition(KafkaTopics.WRITER, 0), owner, InFlightMarker.open(configuration.journalDir()));
         }
-        consumer = consumer();
+        try (Admin admin = KafkaClients.admin(configuration))
+        {
+            new TopicProvisioner(admin, configuration).ensure();
+        }
+        tails = new TopicTails(configuration);
         sends = new AckedSends(new KafkaProducer<>(producerSettings(configuration)), status);
         return takeTurn();
     }
@@ -156,10 +152,12 @@ public final class KafkaSink implements EventSink
     public void wipe(final String topics) throws Exception
     {
         halt = null;
-        try (Admin admin = admin())
+        final List<String> names = topics.isEmpty() ? KafkaTopics.MADE_FROM_EVENTS : List.of(topics.split(" "));
+        try (Admin admin = KafkaClients.admin(configuration))
         {
-            KafkaTopics.delete(admin, topics.isEmpty() ? KafkaTopics.MADE_FROM_EVENTS : List.of(topics.split(" ")));
+            new TopicProvisioner(admin, configuration).delete(names);
         }
+        LOG.warn("topics deleted, to be filled again: {}", names);
     }
 
     @Override
@@ -177,34 +175,31 @@ public final class KafkaSink implements EventSink
             halt = null;
             throw reason;
         }
-        final TopicTails tails = new TopicTails(consumer);
         otherWriter = lease.take(tails, sends.producer());
         if (null != otherWriter)
         {
             held = tails.position(OUTPUTS, tails.endOffset(OUTPUTS));
             return held;
         }
-        written = new WrittenRecords(tails, referenceData);
-        sends.expect(OUTPUTS, written.outputsEnd());
-        written.begun().forEach(sends::markBegun);
+        lease.awaitFence(this::onWait);
+        final Map<TopicPartition, Long> ends;
+        try (Admin admin = KafkaClients.admin(configuration))
+        {
+            ends = new SettledEnds(admin, tails, lease.clock()).await(WrittenRecords.PARTITIONS, this::onWait);
+        }
+        written = new WrittenRecords(tails, ends, referenceData);
+        ends.forEach(sends::expect);
         endSeenNs = System.nanoTime();
         held = written.start();
-        consumer.close(CloseOptions.timeout(Duration.ZERO));
-        consumer = null;
+        tails.close();
+        tails = null;
         return held;
     }
 
-    private KafkaConsumer<byte[], byte[]> consumer()
+    private void onWait(final String reason) throws Exception
     {
-        return new KafkaConsumer<>(KafkaClients.settings(configuration,
-            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
-            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
-            // A fetch at the end of one partition must not hold up the next.
-            ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10,
-            ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS,
-            ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS,
-            ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class,
-            ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class));
+        status.retrying(reason);
+        lease.renew();
     }
 
     /**
@@ -218,9 +213,8 @@ public final class KafkaSink implements EventSink
             ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true,
             ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 5,
             ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE,
-            ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS,
             ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK_MS,
-            ProducerConfig.LINGER_MS_CONFIG, 0,
+            ProducerConfig.LINGER_MS_CONFIG, LINGER_MS,
             ProducerConfig.BATCH_SIZE_CONFIG, 256 * 1024,
             ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
@@ -256,7 +250,15 @@ public final class KafkaSink implements EventSink
             sendOutputs(part(batch, begin));
             balances = nextBalances;
         }
+        awaitAll();
+    }
+
+    private void awaitAll() throws Exception
+    {
         sends.await();
+        lease.onAcknowledged();
+        // The offsets of the acknowledgements have shown that nothing was emptied.
+        endSeenNs = System.nanoTime();
     }
 
     private static List<SettlementEvent> part(final List<SettlementEvent> batch, final int begin)
@@ -267,7 +269,7 @@ public final class KafkaSink implements EventSink
     private AckedSends.Group sendBalances(final List<SettlementEvent> events) throws Exception
     {
         records.clear();
-        timestampMs = lease.renew();
+        timestampMs = lease.stamp();
         for (final SettlementEvent event : events)
         {
             begin(event);
@@ -291,7 +293,7 @@ public final class KafkaSink implements EventSink
     private void sendOutputs(final List<SettlementEvent> events) throws Exception
     {
         records.clear();
-        timestampMs = lease.renew();
+        timestampMs = lease.stamp();
         for (final SettlementEvent event : events)
         {
             if (!written.hasOutput(event.eventSeq()))
@@ -329,9 +331,9 @@ public final class KafkaSink implements EventSink
             return;
         }
         endSeenNs = System.nanoTime();
-        try (KafkaConsumer<byte[], byte[]> reader = consumer())
+        try (TopicTails reader = new TopicTails(configuration))
         {
-            final long end = new TopicTails(reader).endOffset(OUTPUTS);
+            final long end = reader.endOffset(OUTPUTS);
             if (end < sends.expected(OUTPUTS))
             {
                 throw new KafkaException(OUTPUTS + " ends at offset " + end + " although " + sends.expected(OUTPUTS) +
@@ -401,40 +403,38 @@ public final class KafkaSink implements EventSink
     @Override
     public void skip(final SettlementEvent event, final String reason) throws Exception
     {
-        timestampMs = lease.renew();
+        timestampMs = lease.stamp();
         chainIdText = RecordHeaders.unsignedText(event.chainId());
         begin(event);
         final ProducerRecord<byte[], byte[]> record = outputRecord(KafkaTopics.ENGINE_OUTPUTS, eventSeqText, event);
         record.headers().add(RecordHeaders.SKIPPED, reason.getBytes(StandardCharsets.UTF_8));
         sends.send(List.of(record));
-        sends.await();
+        awaitAll();
         held = SinkPosition.after(event);
     }
 
     @Override
     public void close()
     {
-        try
+        if (null != sends)
         {
-            if (null != sends)
+            try
             {
-                final boolean isSettled = sends.isSettled();
-                if (isSettled)
+                if (null != written && sends.drain(DRAIN_TIMEOUT))
                 {
-                    lease.release();
+                    lease.onAcknowledged();
                 }
-                sends.close(isSettled ? RELEASE_TIMEOUT : Duration.ZERO);
+                lease.release();
             }
-            if (null != consumer)
+            catch (final Exception ex)
             {
-                consumer.close(CloseOptions.timeout(Duration.ZERO));
+                LOG.info("the lease is not released, so it runs out: {}", ex.toString());
             }
+            CloseHelper.quietClose(() -> sends.close(Duration.ZERO));
         }
-        catch (final RuntimeException ex)
-        {
-            LOG.warn("connections not closed cleanly: {}", ex.toString());
-        }
+        CloseHelper.quietClose(tails);
         sends = null;
-        consumer = null;
+        tails = null;
+        written = null;
     }
 }

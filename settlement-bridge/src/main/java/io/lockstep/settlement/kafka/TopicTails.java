@@ -3,41 +3,87 @@ package io.lockstep.settlement.kafka;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.ReferenceData;
+import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.SinkHaltedException;
 import io.lockstep.settlement.SinkPosition;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
- * Reads back what the topics hold: the last record of a partition is the truth about what was written. Single-threaded.
+ * Reads the last records of partitions. A writer resumes only from an end that {@link SettledEnds} returned.
+ * Single-threaded.
  */
-final class TopicTails
+public final class TopicTails implements AutoCloseable
 {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration LOG_END_TIMEOUT = Duration.ofSeconds(1);
+    /** Timestamps of several writers are not monotonic, and a broker's time index may assume that they are. */
+    private static final long TIME_INDEX_SLACK_MS = 60_000;
 
-    private final Consumer<byte[], byte[]> consumer;
-
-    TopicTails(final Consumer<byte[], byte[]> consumer)
-    {
-        this.consumer = consumer;
-    }
+    private final KafkaConsumer<byte[], byte[]> consumer;
 
     /**
-     * @param partition to look at.
-     * @return offset that the next record will get.
+     * @param configuration with the brokers.
      */
+    public TopicTails(final SettlementConfiguration configuration)
+    {
+        consumer = new KafkaConsumer<>(KafkaClients.settings(configuration,
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
+            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
+            // A truncated log must fail the read, not end it early.
+            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none",
+            // A fetch at the end of one partition must not hold up the next.
+            ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10,
+            ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, KafkaClients.API_TIMEOUT_MS),
+            new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /** The high watermark. */
     long endOffset(final TopicPartition partition)
     {
         return consumer.endOffsets(List.of(partition)).get(partition);
+    }
+
+    /**
+     * A leader answers a fetch between its high watermark and its log end offset with no records, and one beyond that
+     * with an error. So the error proves that its log ends at the offset.
+     */
+    boolean isLogEnd(final TopicPartition partition, final long offset)
+    {
+        try
+        {
+            next(partition, offset + 1, LOG_END_TIMEOUT);
+            return false;
+        }
+        catch (final OffsetOutOfRangeException ex)
+        {
+            return Long.valueOf(offset + 1).equals(ex.offsetOutOfRangePartitions().get(partition));
+        }
+    }
+
+    /** The newest of the first records fetched from an offset on, or null when none comes in time. */
+    ConsumerRecord<byte[], byte[]> next(final TopicPartition partition, final long from, final Duration timeout)
+    {
+        consumer.assign(List.of(partition));
+        consumer.seek(partition, from);
+        final List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(timeout).records(partition);
+        return records.isEmpty() ? null : records.get(records.size() - 1);
     }
 
     /**
@@ -107,13 +153,19 @@ final class TopicTails
 
     private void readFrom(
         final TopicPartition partition, final long from, final long end,
-        final java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> handler) throws Exception
+        final Consumer<ConsumerRecord<byte[], byte[]>> handler) throws Exception
     {
         consumer.seek(partition, from);
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (consumer.position(partition) < end)
         {
-            consumer.poll(POLL).forEach(handler);
+            for (final ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL))
+            {
+                if (record.offset() < end)
+                {
+                    handler.accept(record);
+                }
+            }
             checkTime(partition, deadlineNs);
         }
     }
@@ -129,11 +181,37 @@ final class TopicTails
      */
     void read(
         final TopicPartition partition, final int count, final long end,
-        final java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> handler) throws Exception
+        final Consumer<ConsumerRecord<byte[], byte[]>> handler) throws Exception
     {
         final long begin = consumer.beginningOffsets(List.of(partition)).get(partition);
         consumer.assign(List.of(partition));
         readFrom(partition, Math.max(begin, end - count), end, handler);
+    }
+
+    /**
+     * @param partition   to read.
+     * @param timestampMs of the oldest records that are wanted.
+     * @param end         offset to stop at, exclusive.
+     * @param handler     called for each record, in order.
+     * @throws Exception when they cannot be read.
+     */
+    public void readSince(
+        final TopicPartition partition, final long timestampMs, final long end,
+        final Consumer<ConsumerRecord<byte[], byte[]>> handler) throws Exception
+    {
+        final OffsetAndTimestamp first =
+            consumer.offsetsForTimes(Map.of(partition, timestampMs - TIME_INDEX_SLACK_MS)).get(partition);
+        if (null != first)
+        {
+            consumer.assign(List.of(partition));
+            readFrom(partition, first.offset(), end, (record) ->
+            {
+                if (record.timestamp() >= timestampMs)
+                {
+                    handler.accept(record);
+                }
+            });
+        }
     }
 
     /**
@@ -156,17 +234,18 @@ final class TopicTails
 
     /**
      * @param partition of reference.data.
+     * @param end       its end offset.
      * @param target    learns what it holds.
      * @return number of its newest event, 0 when it holds none.
      * @throws Exception when it cannot be read.
      */
-    long referenceData(final TopicPartition partition, final ReferenceData target) throws Exception
+    long referenceData(final TopicPartition partition, final long end, final ReferenceData target) throws Exception
     {
         final long begin = consumer.beginningOffsets(List.of(partition)).get(partition);
         final EventView view = new EventView();
         consumer.assign(List.of(partition));
         final long[] newest = new long[1];
-        readFrom(partition, begin, endOffset(partition), (record) ->
+        readFrom(partition, begin, end, (record) ->
         {
             target.learn(view.wrap(new UnsafeBuffer(record.value()), 0));
             newest[0] = Math.max(newest[0], view.header().eventSeq());
@@ -184,5 +263,11 @@ final class TopicTails
         {
             throw new InterruptedException();
         }
+    }
+
+    @Override
+    public void close()
+    {
+        consumer.close(CloseOptions.timeout(Duration.ZERO));
     }
 }

@@ -8,71 +8,94 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Who may write to the topics: a lease in a topic of its own, which its holder renews every second.
+ * The right to write to the topics: a lease in a topic of its own, which its holder renews every second.
  * <p>
- * A record counts only where its writer expected it, so of two that claim the lease at once the first has it. All other
- * records carry the lease's time, and the broker refuses those that are older than {@link #REFUSED_AFTER_MS}. So what a
- * former holder still sends, after however long a pause, never arrives once another may write. Times are the broker's
- * or spans of {@link System#nanoTime()}: no clocks need to agree but those of the brokers. Single-threaded.
+ * A claim counts only at the offset that its writer expected, so the first of two concurrent claims wins. All other
+ * records carry the {@link BrokerClock}'s time, and the brokers reject old ones. A session starts writing only when the
+ * records of every earlier session are acknowledged or too old. Only the clocks of the brokers need to agree.
+ * Single-threaded.
  * <p>
  * Transactions would fence too. But readers that do not ask for committed records would then see a batch twice whenever
  * a bridge was killed in it.
  */
 final class WriterLease
 {
-    /** A broker refuses records that carry an older time. */
-    static final long REFUSED_AFTER_MS = 10_000;
     /** The time of records runs ahead of the last renewal by at most this. */
-    private static final long USABLE_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The two above, and what the clocks of two brokers may differ by. */
+    static final long USABLE_MS = 5_000;
+
+    private static final long USABLE_NS = TimeUnit.MILLISECONDS.toNanos(USABLE_MS);
     private static final long EXPIRES_AFTER_NS =
-        TimeUnit.MILLISECONDS.toNanos(REFUSED_AFTER_MS) + USABLE_NS + TimeUnit.SECONDS.toNanos(2);
+        TimeUnit.MILLISECONDS.toNanos(USABLE_MS + BrokerClock.REJECTED_AFTER_MS + BrokerClock.SKEW_MS);
     private static final long RENEWED_EVERY_NS = TimeUnit.SECONDS.toNanos(1);
     /** Of these at least one counts: a record that does not is written only when its writer saw none for long. */
     private static final int RECORDS_READ = 64;
     private static final long TAKE_TIMEOUT_MS = 10_000;
     private static final long RENEWAL_TIMEOUT_MS = 2_000;
-    private static final TopicPartition PARTITION = new TopicPartition(KafkaTopics.WRITER, 0);
+    private static final long RELEASE_TIMEOUT_MS = 1_000;
     private static final String HELD = "held";
     private static final String FREE = "free";
+    /** Expects an impossible offset, so it never counts as a claim. */
+    private static final byte[] PROBE = "-1 clock probe".getBytes(StandardCharsets.UTF_8);
 
+    private final TopicPartition partition;
     private final String owner;
+    private final InFlightMarker inFlight;
+    private final BrokerClock clock = new BrokerClock();
     private Producer<byte[], byte[]> producer;
     private long nextOffset;
     private long seenOffset = -1;
     private long seenSinceNs;
     private boolean isHeld;
     private long sentNs;
-    private long brokerMs;
+    private long renewalTimestampMs;
     private long renewalSentNs;
     private Future<RecordMetadata> renewal;
 
-    /** What a record says. */
-    private record Claim(long offset, long expectedOffset, boolean isHeld, String owner)
+    private record Claim(long offset, long timestampMs, long expectedOffset, boolean isHeld, String owner)
     {
         private static Claim of(final ConsumerRecord<byte[], byte[]> stored)
         {
             final String[] words = new String(stored.value(), StandardCharsets.UTF_8).split(" ", 3);
-            return new Claim(stored.offset(), Long.parseLong(words[0]), HELD.equals(words[1]), words[2]);
+            return new Claim(
+                stored.offset(), stored.timestamp(), Long.parseLong(words[0]), HELD.equals(words[1]), words[2]);
         }
     }
 
     /**
      * @param owner name of this bridge, the same after it was started again.
      */
-    WriterLease(final String owner)
+    WriterLease(final TopicPartition partition, final String owner, final InFlightMarker inFlight)
     {
+        this.partition = partition;
         this.owner = owner;
+        this.inFlight = inFlight;
+    }
+
+    /** A record that only asks for the brokers' time. */
+    static ProducerRecord<byte[], byte[]> probe(final TopicPartition partition)
+    {
+        return new ProducerRecord<>(partition.topic(), partition.partition(), null, PROBE);
+    }
+
+    static boolean isProbe(final ConsumerRecord<byte[], byte[]> record)
+    {
+        return Arrays.equals(PROBE, record.value());
+    }
+
+    BrokerClock clock()
+    {
+        return clock;
     }
 
     /**
-     * Take the lease if it is free, has run out, or is this bridge's already.
+     * Take the lease if it is free, has run out, or is this bridge's already. {@link #awaitFence} must follow.
      *
      * @param tails       to read it by.
      * @param newProducer to write it by from now on.
@@ -86,25 +109,40 @@ final class WriterLease
         renewal = null;
         while (true)
         {
-            final long end = tails.endOffset(PARTITION);
+            final long end = tails.endOffset(partition);
             final Claim[] last = new Claim[1];
-            tails.read(PARTITION, RECORDS_READ, end, (stored) ->
+            tails.read(partition, RECORDS_READ, end, (stored) ->
             {
                 final Claim claim = Claim.of(stored);
                 last[0] = claim.offset() == claim.expectedOffset() ? claim : last[0];
             });
-            if (null != last[0] && last[0].isHeld() && !owner.equals(last[0].owner()) && !hasRunOut(last[0].offset()))
+            if (null != last[0] && last[0].isHeld())
             {
-                return last[0].owner();
+                if (!owner.equals(last[0].owner()) && !hasRunOut(last[0].offset()))
+                {
+                    return last[0].owner();
+                }
+                if (owner.equals(last[0].owner()) && !inFlight.covers(last[0].offset()))
+                {
+                    inFlight.mark(last[0].timestampMs() + USABLE_MS);
+                }
             }
             nextOffset = end;
             send(HELD);
             finishRenewal(TAKE_TIMEOUT_MS);
             if (isHeld)
             {
+                clock.set(tails.last(partition, nextOffset).timestamp(), System.nanoTime());
                 return null;
             }
         }
+    }
+
+    /** Wait until no unacknowledged record of this bridge's last session can be appended. */
+    void awaitFence(final WaitListener listener) throws Exception
+    {
+        clock.awaitRejection(inFlight.timestampMs(), listener);
+        inFlight.clear();
     }
 
     private boolean hasRunOut(final long offset)
@@ -119,8 +157,10 @@ final class WriterLease
 
     private void send(final String state)
     {
+        inFlight.cover(nextOffset);
         renewalSentNs = System.nanoTime();
-        renewal = producer.send(new ProducerRecord<>(PARTITION.topic(), PARTITION.partition(), null,
+        renewalTimestampMs = clock.isSet() ? clock.nowMs() : System.currentTimeMillis();
+        renewal = producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), renewalTimestampMs, null,
             (nextOffset + " " + state + " " + owner).getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -142,46 +182,83 @@ final class WriterLease
         renewal = null;
         isHeld = stored.offset() == nextOffset;
         nextOffset = stored.offset() + 1;
-        brokerMs = stored.timestamp();
         sentNs = renewalSentNs;
+        // Early releases of Redpanda 25.3 leave the append time out, and the producer then reports the create time.
+        if (stored.timestamp() != renewalTimestampMs)
+        {
+            clock.set(stored.timestamp(), sentNs);
+        }
     }
 
     /**
-     * Go on holding it.
+     * Go on holding it. This blocks only when the last renewal is too old to write under.
      *
-     * @return time that records which are sent next must carry.
      * @throws Exception when another bridge has the lease, or Kafka does not answer.
      */
-    long renew() throws Exception
+    void renew() throws Exception
     {
+        finishRenewalWhenDue();
         if (null == renewal && System.nanoTime() - sentNs > RENEWED_EVERY_NS)
         {
             send(HELD);
+            finishRenewalWhenDue();
         }
+    }
+
+    private void finishRenewalWhenDue() throws Exception
+    {
         if (null != renewal && (renewal.isDone() || System.nanoTime() - sentNs > USABLE_NS))
         {
             finishRenewal(RENEWAL_TIMEOUT_MS);
-            if (!isHeld)
-            {
-                throw new KafkaException("another bridge has become the writer");
-            }
         }
+        if (!isHeld)
+        {
+            throw new KafkaException("another bridge has become the writer");
+        }
+    }
+
+    /**
+     * Renew, and note that records are about to be sent.
+     *
+     * @return the timestamp that they must carry.
+     * @throws Exception when another bridge has the lease, or Kafka does not answer.
+     */
+    long stamp() throws Exception
+    {
+        renew();
+        // Read before the age is checked, so that a pause between the two cannot extend the lease.
+        final long timestampMs = clock.nowMs();
         final long ageNs = System.nanoTime() - sentNs;
         if (ageNs > USABLE_NS)
         {
             throw new TimeoutException("Kafka took " + TimeUnit.NANOSECONDS.toMillis(ageNs) +
                 " ms to renew the writer's lease");
         }
-        return brokerMs + TimeUnit.NANOSECONDS.toMillis(ageNs);
+        inFlight.mark(timestampMs);
+        return timestampMs;
     }
 
-    /** Let another bridge have it at once. Only when nothing is on its way to the broker. */
-    void release()
+    /** Every record that was stamped is acknowledged. */
+    void onAcknowledged()
     {
-        if (isHeld && null == renewal)
+        inFlight.clear();
+    }
+
+    /** Let another bridge have it at once, unless records may be in flight. */
+    void release() throws Exception
+    {
+        if (isHeld && InFlightMarker.NONE == inFlight.timestampMs())
         {
-            send(FREE);
-            isHeld = false;
+            if (null != renewal)
+            {
+                finishRenewal(RELEASE_TIMEOUT_MS);
+            }
+            if (isHeld)
+            {
+                send(FREE);
+                isHeld = false;
+                renewal.get(RELEASE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            }
         }
     }
 }

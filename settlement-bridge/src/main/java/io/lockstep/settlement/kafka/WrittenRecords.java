@@ -12,9 +12,10 @@ import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * How far each topic has come, as it says itself. A topic may hold more than engine.outputs, because it is written
@@ -23,6 +24,11 @@ import java.util.List;
  */
 final class WrittenRecords
 {
+    /** All that the sink writes. */
+    static final List<TopicPartition> PARTITIONS = KafkaTopics.MADE_FROM_EVENTS.stream()
+        .flatMap((topic) -> IntStream.range(0, KafkaTopics.partitions(topic))
+        .mapToObj((partition) -> new TopicPartition(topic, partition))).toList();
+
     private static final Logger LOG = LoggerFactory.getLogger(WrittenRecords.class);
     private static final TopicPartition OUTPUTS = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
     private static final TopicPartition REFERENCE = new TopicPartition(KafkaTopics.REFERENCE_DATA, 0);
@@ -38,19 +44,20 @@ final class WrittenRecords
     private final SinkPosition newest;
     private final long lastReferenceSeq;
     private final long[] lastLeg = new long[KafkaTopics.BALANCE_PARTITIONS];
-    private final List<TopicPartition> begun = new ArrayList<>();
     private final SinkPosition start;
     private long chainId;
 
     /**
      * @param tails         to read by.
+     * @param ends          settled, of all {@link #PARTITIONS}.
      * @param referenceData learns what is in force.
      * @throws Exception when they cannot be read.
      */
-    WrittenRecords(final TopicTails tails, final ReferenceData referenceData) throws Exception
+    WrittenRecords(final TopicTails tails, final Map<TopicPartition, Long> ends, final ReferenceData referenceData)
+        throws Exception
     {
         this.tails = tails;
-        outputsEnd = tails.endOffset(OUTPUTS);
+        outputsEnd = ends.get(OUTPUTS);
         newest = tails.position(OUTPUTS, outputsEnd);
         if (outputsEnd < newest.eventSeq())
         {
@@ -60,24 +67,15 @@ final class WrittenRecords
         }
         chainId = newest.chainId();
         referenceData.clear();
-        lastReferenceSeq = tails.referenceData(REFERENCE, referenceData);
+        lastReferenceSeq = tails.referenceData(REFERENCE, ends.get(REFERENCE), referenceData);
         boolean hadLegs = false;
         for (int partition = 0; partition < lastLeg.length; partition++)
         {
             final TopicPartition balances = new TopicPartition(KafkaTopics.BALANCE_EVENTS, partition);
-            final long end = tails.endOffset(balances);
-            if (end > 0)
-            {
-                hadLegs = true;
-                begun.add(balances);
-            }
-            lastLeg[partition] = lastLeg(balances, end);
+            hadLegs |= ends.get(balances) > 0;
+            lastLeg[partition] = lastLeg(balances, ends.get(balances));
         }
-        final boolean hadReference = tails.endOffset(REFERENCE) > 0;
-        if (hadReference)
-        {
-            begun.add(REFERENCE);
-        }
+        final boolean hadReference = ends.get(REFERENCE) > 0;
         final long complete = hadReference && hadLegs ? completeUntil() : 0;
         // Legs of a first batch may be there although none of its events is.
         start = complete == newest.eventSeq() ? new SinkPosition(chainId, newest.checkpoint()) :
@@ -148,18 +146,6 @@ final class WrittenRecords
     SinkPosition start()
     {
         return start;
-    }
-
-    /** Offset that the next record of engine.outputs will get. */
-    long outputsEnd()
-    {
-        return outputsEnd;
-    }
-
-    /** Partitions of the other topics that have records, or had some. */
-    List<TopicPartition> begun()
-    {
-        return begun;
     }
 
     boolean hasOutput(final long eventSeq)

@@ -7,6 +7,20 @@ public final class OperationCounts
 {
     private volatile long applied;
     private volatile long refused;
+    private volatile long waiting;
+
+    void waiting(final long records)
+    {
+        waiting = records;
+    }
+
+    /**
+     * @return unanswered records in this bridge's partitions, at the last poll.
+     */
+    public long waiting()
+    {
+        return waiting;
+    }
 
     void add(final OperationAnswer answer)
     {

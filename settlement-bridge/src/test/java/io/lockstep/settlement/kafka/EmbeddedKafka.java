@@ -3,7 +3,12 @@ package io.lockstep.settlement.kafka;
 import io.lockstep.settlement.TestCertificate;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 
@@ -11,18 +16,65 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import static java.util.stream.Collectors.toSet;
+import static org.apache.kafka.common.acl.AclOperation.ALL;
+import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
+import static org.apache.kafka.common.resource.PatternType.LITERAL;
+import static org.apache.kafka.common.resource.PatternType.PREFIXED;
+import static org.apache.kafka.common.resource.ResourceType.GROUP;
+import static org.apache.kafka.common.resource.ResourceType.TOPIC;
+import static org.awaitility.Awaitility.await;
 
 /**
  * One real broker in this JVM.
  */
 public final class EmbeddedKafka implements AutoCloseable
 {
+    private static final String CLUSTER_ID = Uuid.randomUuid().toString();
+
     private final Properties properties = new Properties();
     private final int port;
+    private final ShiftedTime clock = new ShiftedTime();
     private KafkaRaftServer server;
+
+    private static final class ShiftedTime implements Time
+    {
+        private volatile long aheadMs;
+
+        @Override
+        public long milliseconds()
+        {
+            return System.currentTimeMillis() + aheadMs;
+        }
+
+        @Override
+        public long nanoseconds()
+        {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void sleep(final long ms)
+        {
+            Time.SYSTEM.sleep(ms);
+        }
+
+        @Override
+        public void waitObject(final Object monitor, final Supplier<Boolean> condition, final long deadlineMs)
+            throws InterruptedException
+        {
+            Time.SYSTEM.waitObject(monitor, condition, deadlineMs - aheadMs);
+        }
+    }
 
     /**
      * @param directory for its files.
@@ -33,7 +85,7 @@ public final class EmbeddedKafka implements AutoCloseable
         this(directory, Map.of(), List.of());
     }
 
-    private EmbeddedKafka(final Path directory, final Map<String, String> settings, final List<String> passwords)
+    EmbeddedKafka(final Path directory, final Map<String, String> settings, final List<String> passwords)
         throws Exception
     {
         port = freePort();
@@ -65,8 +117,8 @@ public final class EmbeddedKafka implements AutoCloseable
         settings.forEach((name, value) -> properties.setProperty(name, value
             .replace("CLIENTS", "127.0.0.1:" + port).replace("CONTROLLERS", "127.0.0.1:" + controllerPort)));
         final Formatter formatter = new Formatter();
-        formatter.setNodeId(1)
-            .setClusterId(Uuid.randomUuid().toString())
+        formatter.setNodeId(Integer.parseInt(properties.getProperty("node.id")))
+            .setClusterId(CLUSTER_ID)
             .setControllerListenerName("CONTROLLER")
             .setMetadataLogDirectory(logs)
             .addDirectory(logs)
@@ -81,7 +133,7 @@ public final class EmbeddedKafka implements AutoCloseable
      * @param certificate that it shows.
      * @param user        who may log on.
      * @param password    of that user.
-     * @return a broker that talks TLS only, and only with that user.
+     * @return a broker that talks TLS only, and only with that user, who has the bridge's documented rights.
      * @throws Exception when it cannot start.
      */
     public static EmbeddedKafka secured(
@@ -89,7 +141,7 @@ public final class EmbeddedKafka implements AutoCloseable
         throws Exception
     {
         final String listeners = "SASL_SSL://CLIENTS,PLAINTEXT://127.0.0.1:" + freePort();
-        return new EmbeddedKafka(directory, Map.of(
+        final Map<String, String> settings = new HashMap<>(Map.of(
             "listeners", listeners + ",CONTROLLER://CONTROLLERS",
             "advertised.listeners", listeners,
             "listener.security.protocol.map", "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
@@ -99,11 +151,46 @@ public final class EmbeddedKafka implements AutoCloseable
             "org.apache.kafka.common.security.scram.ScramLoginModule required;",
             "ssl.keystore.location", certificate.keystore().toString(),
             "ssl.keystore.type", "PKCS12",
-            "ssl.keystore.password", TestCertificate.PASSWORD),
-            List.of("SCRAM-SHA-512=[name=" + user + ",password=" + password + "]"));
+            "ssl.keystore.password", TestCertificate.PASSWORD));
+        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("super.users", "User:ANONYMOUS");
+        final EmbeddedKafka kafka = new EmbeddedKafka(
+            directory, settings, List.of("SCRAM-SHA-512=[name=" + user + ",password=" + password + "]"));
+        final List<ResourcePattern> resources = new ArrayList<>();
+        KafkaTopics.ALL.forEach((topic) -> resources.add(new ResourcePattern(TOPIC, topic, LITERAL)));
+        resources.add(new ResourcePattern(GROUP, "lockstep-", PREFIXED));
+        kafka.setRights(user, resources);
+        return kafka;
     }
 
-    private static int freePort() throws IOException
+    /**
+     * @param user      of a secured broker.
+     * @param resources on which that user has every right from now on; none on others.
+     * @throws Exception when the broker does not answer.
+     */
+    public void setRights(final String user, final List<ResourcePattern> resources) throws Exception
+    {
+        final AccessControlEntry all = new AccessControlEntry("User:" + user, "*", ALL, ALLOW);
+        final Set<AclBinding> rights = resources.stream().map((it) -> new AclBinding(it, all)).collect(toSet());
+        final String listeners = properties.getProperty("advertised.listeners");
+        try (Admin superuser = Admin.create(Map.of("bootstrap.servers", listeners.replaceAll(".*//", ""))))
+        {
+            superuser.deleteAcls(Set.of(AclBindingFilter.ANY)).all().get();
+            superuser.createAcls(rights).all().get();
+            await().atMost(30, TimeUnit.SECONDS).until(() ->
+                rights.equals(Set.copyOf(superuser.describeAcls(AclBindingFilter.ANY).values().get())));
+        }
+    }
+
+    /**
+     * @param aheadMs by which the broker's clock is fast, which is the same as its clients' being slow.
+     */
+    public void setClockAhead(final long aheadMs)
+    {
+        clock.aheadMs = aheadMs;
+    }
+
+    static int freePort() throws IOException
     {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
         {
@@ -114,7 +201,7 @@ public final class EmbeddedKafka implements AutoCloseable
     /** Start after {@link #stop()}, with the files as they are. */
     public void start()
     {
-        server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), Time.SYSTEM);
+        server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), clock);
         server.startup();
     }
 

@@ -1,7 +1,5 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.client.event.EventView;
-import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.SettlementEvent;
@@ -14,7 +12,6 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -24,7 +21,6 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -39,23 +35,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -440,7 +430,7 @@ class KafkaSinkTest
             Map.of("bootstrap.servers", kafka.bootstrap()), new ByteArraySerializer(), new ByteArraySerializer()))
         {
             sink.open();
-            final long sentMs = System.currentTimeMillis() - WriterLease.REFUSED_AFTER_MS - 1;
+            final long sentMs = System.currentTimeMillis() - BrokerClock.REJECTED_AFTER_MS - 1;
             final ExecutionException refusal = assertThrows(ExecutionException.class,
                 () -> late.send(new ProducerRecord<>(topic, 0, sentMs, new byte[1], new byte[1])).get());
             assertInstanceOf(InvalidTimestampException.class, refusal.getCause());
@@ -495,6 +485,25 @@ class KafkaSinkTest
         assertExactlyOnce();
     }
 
+    /** As after an unclean election: the producer's next record takes the place of lost ones. */
+    @Test
+    void shouldHaltWhenAPartitionIsShorterThanItsAcknowledgedRecords() throws Exception
+    {
+        try (KafkaSink sink = new KafkaSink(configuration(), status, "test");
+            KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(KafkaSink.producerSettings(configuration())))
+        {
+            sink.open();
+            final ProducerRecord<byte[], byte[]> record =
+                new ProducerRecord<>(KafkaTopics.BALANCE_EVENTS, 2, null, new byte[1]);
+            producer.send(record).get();
+            final AckedSends sends = new AckedSends(producer, status);
+            sends.expect(new TopicPartition(KafkaTopics.BALANCE_EVENTS, 2), 5);
+            final String reason =
+                assertThrows(SinkHaltedException.class, () -> sends.send(List.of(record))).getMessage();
+            assertTrue(reason.contains("partition 2 went back from offset 5 to 1"), reason);
+        }
+    }
+
     private static void makeAnew(final String topic) throws Exception
     {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap())))
@@ -516,50 +525,14 @@ class KafkaSinkTest
         sink.close();
         assertEquals(SinkPosition.after(events.get(500)), sink.open());
         sink.close();
-        final List<ConsumerRecord<byte[], byte[]>> outputs = read(KafkaTopics.ENGINE_OUTPUTS, 1);
+        final List<ConsumerRecord<byte[], byte[]>> outputs =
+            TopicAssertions.read(kafka.bootstrap(), KafkaTopics.ENGINE_OUTPUTS);
         assertEquals("schön", new String(
             outputs.get(500).headers().lastHeader(RecordHeaders.SKIPPED).value(), StandardCharsets.UTF_8));
     }
 
     private void assertExactlyOnce()
     {
-        final List<ConsumerRecord<byte[], byte[]>> outputs = read(KafkaTopics.ENGINE_OUTPUTS, 1);
-        assertEquals(events.size(), outputs.size());
-        for (int i = 0; i < events.size(); i++)
-        {
-            final ConsumerRecord<byte[], byte[]> record = outputs.get(i);
-            assertArrayEquals(events.get(i).bytes(), record.value());
-            assertEquals(i + 1, RecordHeaders.get(record, RecordHeaders.EVENT_SEQ));
-            assertEquals(events.get(i).chainHash(), RecordHeaders.get(record, RecordHeaders.CHAIN_HASH));
-        }
-        final List<String> expected = new ArrayList<>();
-        final EventView view = new EventView();
-        events.forEach((event) -> LedgerLegs.forEach(view.wrap(event.buffer(), 0),
-            (leg) -> expected.add(leg.eventSeq() + "/" + leg.leg() + "/" + leg.accountId())));
-        final List<String> actual = read(KafkaTopics.BALANCE_EVENTS, KafkaTopics.BALANCE_PARTITIONS).stream()
-            .map((record) -> RecordHeaders.get(record, RecordHeaders.EVENT_SEQ) + "/" +
-            RecordHeaders.get(record, RecordHeaders.LEG) + "/" + new String(record.key(), StandardCharsets.US_ASCII))
-            .toList();
-        assertEquals(expected.size(), actual.size());
-        assertEquals(new TreeSet<>(expected), new TreeSet<>(actual));
-    }
-
-    private static List<ConsumerRecord<byte[], byte[]>> read(final String topic, final int partitions)
-    {
-        final List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-            Map.of("bootstrap.servers", kafka.bootstrap()), new ByteArrayDeserializer(), new ByteArrayDeserializer()))
-        {
-            final List<TopicPartition> all = IntStream.range(0, partitions)
-                .mapToObj((partition) -> new TopicPartition(topic, partition)).toList();
-            consumer.assign(all);
-            consumer.seekToBeginning(all);
-            final Map<TopicPartition, Long> ends = consumer.endOffsets(all);
-            while (all.stream().anyMatch((partition) -> consumer.position(partition) < ends.get(partition)))
-            {
-                consumer.poll(Duration.ofMillis(50)).forEach(records::add);
-            }
-        }
-        return records.stream().collect(Collectors.toList());
+        TopicAssertions.assertExactlyOnce(kafka.bootstrap(), events);
     }
 }

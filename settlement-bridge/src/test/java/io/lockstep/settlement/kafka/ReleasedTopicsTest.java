@@ -51,7 +51,7 @@ class ReleasedTopicsTest
         try (EmbeddedKafka kafka = new EmbeddedKafka(directory);
             Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap())))
         {
-            KafkaTopics.ensure(admin, TestConfiguration.with("kafka.bootstrap", kafka.bootstrap()));
+            new TopicProvisioner(admin, TestConfiguration.with("kafka.bootstrap", kafka.bootstrap())).ensure();
             final Set<String> names = admin.listTopics().names().get();
             for (final TopicDescription topic : admin.describeTopics(names).allTopicNames().get().values())
             {

@@ -1,9 +1,12 @@
 package io.lockstep.settlement.operations;
 
 import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.TestCertificate;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.kafka.EmbeddedKafka;
 import io.lockstep.settlement.kafka.KafkaClients;
+import io.lockstep.settlement.kafka.TopicProvisioner;
+import io.lockstep.settlement.operations.BalanceOperations.FailPoint;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestPrincipals;
 import org.agrona.CloseHelper;
@@ -17,6 +20,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -24,26 +28,34 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A real broker and a real node: what becomes of records, whatever is repeated and whatever dies. */
+/**
+ * A real broker and a real node: what becomes of records, whatever is repeated and whatever dies. The bridge has the
+ * documented rights only, its clock is a minute slow, and the answers are read with Kafka's default isolation.
+ */
 @Timeout(300)
 class BalanceOperationsTest
 {
@@ -65,14 +77,21 @@ class BalanceOperationsTest
     private BalanceOperations operations;
     private Exception failure;
     private int largestAnswerBytes;
+    private FailPoint failAt;
+    private int failCountdown;
 
     @BeforeAll
     static void start() throws Exception
     {
-        kafka = new EmbeddedKafka(directory);
+        final TestCertificate certificate = TestCertificate.create(directory, "broker");
+        kafka = EmbeddedKafka.secured(directory, certificate, "bridge", "secret");
+        kafka.setClockAhead(60_000);
         exchange = new Exchange();
         configuration = TestConfiguration.with(
             "kafka.bootstrap", kafka.bootstrap(),
+            "kafka.key.file", Files.writeString(directory.resolve("kafka.key"), "bridge:secret").toString(),
+            "kafka.tls", "on",
+            "kafka.tls.ca.file", certificate.pemFile().toString(),
             "cluster.ingress", exchange.cluster().ingressEndpoints(),
             "aeron.dir", exchange.cluster().clientAeronDirectoryName(),
             "operations.key.file", exchange.cluster().keyFile(TestPrincipals.CASHIER).toString());
@@ -94,8 +113,9 @@ class BalanceOperationsTest
             admin.createTopics(List.of(
                 new NewTopic("balance.operations", PARTITIONS, (short)1),
                 new NewTopic("balance.operations.results", 1, (short)1))).all().get();
+            new TopicProvisioner(admin, configuration).ensure();
         }
-        results = new KafkaConsumer<>(KafkaClients.settings(configuration, "isolation.level", "read_committed"),
+        results = new KafkaConsumer<>(KafkaClients.settings(configuration),
             new StringDeserializer(), new StringDeserializer());
         final TopicPartition partition = new TopicPartition("balance.operations.results", 0);
         results.assign(List.of(partition));
@@ -114,7 +134,7 @@ class BalanceOperationsTest
             {
                 try
                 {
-                    return admin.listTopics().names().get().stream().noneMatch((name) -> name.startsWith("balance"));
+                    return admin.listTopics().names().get().stream().noneMatch((name) -> name.startsWith(TOPIC));
                 }
                 catch (final Exception ex)
                 {
@@ -159,7 +179,7 @@ class BalanceOperationsTest
         {
             if (null == operations)
             {
-                operations = new BalanceOperations(configuration, () -> false);
+                operations = new BalanceOperations(configuration, () -> false, this::onFailPoint);
             }
             operations.poll(counts);
         }
@@ -176,6 +196,27 @@ class BalanceOperationsTest
             final String place = field(answer.value(), "partition") + "@" + field(answer.value(), "offset");
             assertEquals(null, answers.put(place, answer.value()), "answered twice: " + place);
         }
+    }
+
+    private void onFailPoint(final FailPoint point)
+    {
+        if (point == failAt && 0 == --failCountdown)
+        {
+            throw new IllegalStateException("killed at " + point);
+        }
+    }
+
+    /** Work until the point is reached for the count-th time, and fail there. */
+    private void crashAt(final FailPoint point, final int count)
+    {
+        failAt = point;
+        failCountdown = count;
+        Await.until(() -> "the crash; " + failure, () ->
+        {
+            work();
+            return 0 == failCountdown;
+        });
+        failAt = null;
     }
 
     private static String field(final String json, final String name)
@@ -280,16 +321,14 @@ class BalanceOperationsTest
     {
         limitAnswerBytes(100);
         send(0, "rubbish");
-        for (int round = 0; round < 2; round++)
+        Await.until("the answer fails", () ->
         {
-            failure = null;
-            Await.until("the answer fails", () ->
-            {
-                work();
-                assertFalse(null != operations && operations.isWorking());
-                return null != failure;
-            });
-        }
+            work();
+            assertFalse(null != operations && operations.isWorking());
+            return null != failure;
+        });
+        assertInstanceOf(RecordTooLargeException.class, failure.getCause());
+        assertEquals(1, counts.waiting());
 
         limitAnswerBytes(1 << 20);
         awaitAnswers(1);
@@ -311,10 +350,25 @@ class BalanceOperationsTest
         }
     }
 
-    /**
-     * A second producer of the same name shuts the first one out at any moment, as a crash would: what was applied may
-     * not be answered yet. Each record still has one answer, and the money is what the answers say.
-     */
+    /** Two sessions in a row are killed between two answers. */
+    @Tag("chaos")
+    @Test
+    void shouldWriteOnlyTheMissingAnswersOfABatchThatWasCutShort() throws Exception
+    {
+        final List<String> places = new ArrayList<>();
+        for (int i = 0; i < 20; i++)
+        {
+            places.add(send(0, "rubbish"));
+        }
+        crashAt(FailPoint.ANSWER_SENT, 7);
+        crashAt(FailPoint.ANSWER_SENT, 5);
+        places.add(send(0, "rubbish"));
+        awaitAnswers(places.size());
+
+        assertEquals(Set.copyOf(places), answers.keySet());
+    }
+
+    /** Operations are applied and not answered, or answered and not committed. The money is what the answers say. */
     @Test
     void shouldApplyAndAnswerOnceWhateverIsRepeatedAndWhateverDies() throws Exception
     {
@@ -327,7 +381,6 @@ class BalanceOperationsTest
             exchange.createAccount(FIRST_USER + user);
         }
         final Map<String, String> sent = new LinkedHashMap<>();
-        int failures = 0;
         for (int i = 0; i < 1_500; i++)
         {
             final boolean isRepeat = !sent.isEmpty() && random.nextInt(5) == 0;
@@ -336,9 +389,9 @@ class BalanceOperationsTest
                 random.nextBoolean() ? "TransferIn" : "TransferOut", "r" + i, FIRST_USER + random.nextInt(users), 1,
                 1 + random.nextInt(1_000));
             sent.put(send((int)(Long.parseLong(field(value, "user_id")) % PARTITIONS), value), value);
-            if (random.nextInt(100) == 0)
+            if (random.nextInt(200) == 0 || 700 == i)
             {
-                failures += shutOut(random) ? 1 : 0;
+                crashAt(random.nextBoolean() ? FailPoint.OPERATIONS_APPLIED : FailPoint.ANSWERS_DURABLE, 1);
             }
         }
         awaitAnswers(sent.size());
@@ -350,7 +403,6 @@ class BalanceOperationsTest
                 moved.entrySet().stream().filter((it) -> it.getKey().startsWith(prefix)).mapToLong(Map.Entry::getValue)
                 .sum(), exchange.available(FIRST_USER + user, 1), "user " + (FIRST_USER + user));
         }
-        assertTrue(failures > 0, "nothing was shut out");
         assertTrue(moved.size() > sent.size() / 3, moved.size() + " applied");
     }
 
@@ -369,21 +421,5 @@ class BalanceOperationsTest
             assertEquals(moved.containsKey(request), "true".equals(field(answers.get(place), "success")), place);
         });
         return moved;
-    }
-
-    private boolean shutOut(final Random random)
-    {
-        final BalanceOperations victim = operations;
-        try (KafkaProducer<String, String> other = new KafkaProducer<>(KafkaClients.settings(configuration,
-            "transactional.id", "lockstep-balance-operations-" + random.nextInt(PARTITIONS)),
-            new StringSerializer(), new StringSerializer()))
-        {
-            other.initTransactions();
-        }
-        for (int i = random.nextInt(3); i >= 0; i--)
-        {
-            work();
-        }
-        return null != victim && victim != operations;
     }
 }

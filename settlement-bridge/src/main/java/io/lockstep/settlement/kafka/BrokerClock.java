@@ -1,0 +1,103 @@
+package io.lockstep.settlement.kafka;
+
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.TopicPartition;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The brokers' time: the append time of a record in the lease topic, advanced by {@link System#nanoTime()}. Records are
+ * stamped with it, so the timestamp limit of their topic fences a late request whatever this machine's clock shows.
+ * Single-threaded.
+ */
+public final class BrokerClock
+{
+    /** The brokers reject a record whose timestamp is older. */
+    static final long REJECTED_AFTER_MS = 10_000;
+    /** The clocks of two brokers may differ by this much. */
+    static final long SKEW_MS = 2_000;
+
+    /** Bounds the wait for a timestamp from before the brokers' clocks were set back. */
+    private static final long MAX_WAIT_MS = REJECTED_AFTER_MS + WriterLease.USABLE_MS + SKEW_MS;
+    private static final long WAIT_STEP_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long DRIFT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(3);
+    private static final long PROBE_TIMEOUT_MS = 10_000;
+
+    private long baseMs;
+    private long baseNs;
+
+    void set(final long brokerMs, final long nanoTime)
+    {
+        baseMs = brokerMs;
+        baseNs = nanoTime;
+    }
+
+    boolean isSet()
+    {
+        return 0 != baseMs;
+    }
+
+    /**
+     * @return milliseconds since the epoch.
+     */
+    public long nowMs()
+    {
+        return baseMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - baseNs);
+    }
+
+    /**
+     * @return true when it was never set, or may have drifted since.
+     */
+    public boolean isStale()
+    {
+        return !isSet() || System.nanoTime() - baseNs > DRIFT_INTERVAL_NS;
+    }
+
+    /**
+     * Set it from the next renewal of the lease. A probe record makes a holder reopen, so one is written only when the
+     * topic is silent.
+     *
+     * @param lease    partition of the lease topic.
+     * @param tails    to read it.
+     * @param producer to write the probe.
+     * @throws Exception when the brokers do not answer.
+     */
+    public void synchronise(
+        final TopicPartition lease, final TopicTails tails, final Producer<byte[], byte[]> producer) throws Exception
+    {
+        final long end = tails.endOffset(lease);
+        final ConsumerRecord<byte[], byte[]> last = tails.last(lease, end);
+        ConsumerRecord<byte[], byte[]> fresh =
+            null != last && WriterLease.isProbe(last) ? null : tails.next(lease, end, RENEWAL_TIMEOUT);
+        if (null == fresh)
+        {
+            final long offset =
+                producer.send(WriterLease.probe(lease)).get(PROBE_TIMEOUT_MS, TimeUnit.MILLISECONDS).offset();
+            fresh = tails.last(lease, offset + 1);
+        }
+        set(fresh.timestamp(), System.nanoTime());
+    }
+
+    /**
+     * Wait until every broker rejects a timestamp. Requests of an earlier session may still be in the network or in a
+     * broker's socket buffer, and would be appended after the partition's end was read.
+     *
+     * @param timestampMs of the newest record that may be in flight.
+     * @param listener    called while waiting.
+     * @throws Exception when interrupted, or from the listener.
+     */
+    public void awaitRejection(final long timestampMs, final WaitListener listener) throws Exception
+    {
+        final long waitMs = Math.min(MAX_WAIT_MS, timestampMs + REJECTED_AFTER_MS + SKEW_MS - nowMs());
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, waitMs));
+        for (long leftNs = deadlineNs - System.nanoTime(); leftNs > 0; leftNs = deadlineNs - System.nanoTime())
+        {
+            listener.onWait("unacknowledged records of the last session expire in " +
+                (TimeUnit.NANOSECONDS.toSeconds(leftNs) + 1) + " s");
+            TimeUnit.NANOSECONDS.sleep(Math.min(leftNs, WAIT_STEP_NS));
+        }
+    }
+}

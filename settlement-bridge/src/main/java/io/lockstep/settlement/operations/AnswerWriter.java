@@ -1,0 +1,254 @@
+package io.lockstep.settlement.operations;
+
+import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.kafka.BrokerClock;
+import io.lockstep.settlement.kafka.KafkaClients;
+import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.kafka.SettledEnds;
+import io.lockstep.settlement.kafka.TopicTails;
+import io.lockstep.settlement.kafka.WaitListener;
+import io.lockstep.settlement.operations.BalanceOperations.FailPoint;
+import org.agrona.CloseHelper;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Writes each answer once, and commits the position behind its record.
+ * <p>
+ * A Kafka transaction would show its aborted answers to readers with the default isolation. Instead an
+ * {@link AnswerIntent} is committed before the answers are sent. The group's generation rejects the commit of a former
+ * owner, and the topic's timestamp limit rejects its late answers. An owner that finds an intent reads the answers that
+ * arrived, and skips their records. Single-threaded.
+ */
+final class AnswerWriter implements AutoCloseable
+{
+    /** Partition and offset of the answered record, as in {@code 0@17}. */
+    private static final String SOURCE_HEADER = "source";
+    private static final TopicPartition LEASE = new TopicPartition(KafkaTopics.WRITER, 0);
+    private static final int BUFFER_BYTES = 4 << 20;
+    private static final int MAX_BLOCK_MS = 10_000;
+    private static final int DELIVERY_TIMEOUT_MS = 15_000;
+    private static final long KEEPALIVE_MS = 200;
+    /** Answers that still arrive spare the next owner the wait for their expiry. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
+
+    private final SettlementConfiguration configuration;
+    private final KafkaConsumer<byte[], byte[]> group;
+    private final WaitListener listener;
+    private final Consumer<FailPoint> failPoints;
+    private final KafkaProducer<byte[], byte[]> producer;
+    private final BrokerClock clock = new BrokerClock();
+    /** The partitions with answers at or beyond their committed offset. */
+    private final Map<TopicPartition, Unfinished> unfinished = new HashMap<>();
+
+    /** An answer, and the record of balance.operations that it belongs to. */
+    record Answer(ConsumerRecord<byte[], byte[]> source, byte[] key, byte[] value)
+    {
+    }
+
+    private static final class Unfinished
+    {
+        private final long position;
+        private final AnswerIntent intent;
+        /** Offsets of the answered records; null until the topic was read. */
+        private NavigableSet<Long> answered;
+
+        private Unfinished(final long position, final AnswerIntent intent)
+        {
+            this.position = position;
+            this.intent = intent;
+        }
+    }
+
+    /**
+     * @param group    the member that consumes balance.operations.
+     * @param listener called during long waits.
+     */
+    AnswerWriter(
+        final SettlementConfiguration configuration,
+        final KafkaConsumer<byte[], byte[]> group,
+        final WaitListener listener,
+        final Consumer<FailPoint> failPoints)
+    {
+        this.configuration = configuration;
+        this.group = group;
+        this.listener = listener;
+        this.failPoints = failPoints;
+        producer = new KafkaProducer<>(KafkaClients.settings(configuration,
+            ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true,
+            // A broker accepts any sequence number from an unknown producer, so a second request could overtake.
+            ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1,
+            ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES,
+            ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_TIMEOUT_MS,
+            ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK_MS),
+            new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    /**
+     * @param committed offset of the partition, or null.
+     */
+    void onAssigned(final TopicPartition partition, final OffsetAndMetadata committed)
+    {
+        final AnswerIntent intent = null == committed ? null : AnswerIntent.parse(committed.metadata());
+        unfinished.compute(partition, (key, old) -> null == intent ? null : new Unfinished(committed.offset(), intent));
+    }
+
+    void refreshClock() throws Exception
+    {
+        if (clock.isStale())
+        {
+            try (TopicTails tails = new TopicTails(configuration))
+            {
+                clock.synchronise(LEASE, tails, producer);
+            }
+        }
+    }
+
+    /** Whether an earlier session answered the record. The first call for a partition may wait for the brokers. */
+    boolean isAnswered(final TopicPartition partition, final long offset) throws Exception
+    {
+        final Unfinished earlier = unfinished.get(partition);
+        if (null != earlier && null == earlier.answered)
+        {
+            refreshClock();
+            NavigableSet<Long> answered = readAnswered(partition, earlier);
+            if (!earlier.intent.isFulfilledBy(answered))
+            {
+                clock.awaitRejection(earlier.intent.newestMs(), listener);
+                answered = readAnswered(partition, earlier);
+            }
+            earlier.answered = answered;
+        }
+        return null != earlier && earlier.answered.contains(offset);
+    }
+
+    private NavigableSet<Long> readAnswered(final TopicPartition source, final Unfinished earlier) throws Exception
+    {
+        final List<TopicPartition> partitions = producer.partitionsFor(KafkaTopics.BALANCE_RESULTS).stream()
+            .map((info) -> new TopicPartition(info.topic(), info.partition())).toList();
+        final String prefix = source.partition() + "@";
+        final NavigableSet<Long> answered = new TreeSet<>();
+        try (Admin admin = KafkaClients.admin(configuration); TopicTails tails = new TopicTails(configuration))
+        {
+            final Map<TopicPartition, Long> ends = new SettledEnds(admin, tails, clock).await(partitions, listener);
+            for (final TopicPartition partition : partitions)
+            {
+                tails.readSince(partition, earlier.intent.oldestMs(), ends.get(partition), (answer) ->
+                {
+                    final Header header = answer.headers().lastHeader(SOURCE_HEADER);
+                    final String place = null == header ? "" : new String(header.value(), StandardCharsets.US_ASCII);
+                    if (place.startsWith(prefix) && answer.timestamp() <= earlier.intent.newestMs())
+                    {
+                        answered.add(Long.parseLong(place.substring(prefix.length())));
+                    }
+                });
+            }
+        }
+        return answered.tailSet(earlier.position, true);
+    }
+
+    /**
+     * @param records of one poll.
+     * @param answers to those of them that {@link #isAnswered} denied.
+     */
+    void write(final ConsumerRecords<byte[], byte[]> records, final List<Answer> answers) throws Exception
+    {
+        refreshClock();
+        final long timestampMs = clock.nowMs();
+        final Map<TopicPartition, OffsetAndMetadata> before = new HashMap<>();
+        final Map<TopicPartition, OffsetAndMetadata> after = new HashMap<>();
+        for (final TopicPartition partition : records.partitions())
+        {
+            final List<ConsumerRecord<byte[], byte[]>> its = records.records(partition);
+            final OffsetAndMetadata next = records.nextOffsets().get(partition);
+            final Unfinished earlier = unfinished.remove(partition);
+            final long oldestMs = null == earlier ? timestampMs : Math.min(timestampMs, earlier.intent.oldestMs());
+            final long newestMs = null == earlier ? timestampMs : Math.max(timestampMs, earlier.intent.newestMs());
+            before.put(partition, new OffsetAndMetadata(
+                its.get(0).offset(), new AnswerIntent(oldestMs, newestMs, next.offset(), its.size()).metadata()));
+            after.put(partition, next);
+            // The earlier session's batch may have been longer than this one.
+            if (null != earlier && null != earlier.answered.ceiling(next.offset()))
+            {
+                unfinished.put(partition, earlier);
+                after.put(partition, new OffsetAndMetadata(next.offset(), next.leaderEpoch(),
+                    new AnswerIntent(oldestMs, newestMs, next.offset(), 0).metadata()));
+            }
+        }
+        failPoints.accept(FailPoint.OPERATIONS_APPLIED);
+        group.commitSync(before);
+        send(answers, timestampMs);
+        failPoints.accept(FailPoint.ANSWERS_DURABLE);
+        group.commitSync(after);
+    }
+
+    private void send(final List<Answer> answers, final long timestampMs) throws Exception
+    {
+        final List<Future<RecordMetadata>> acks = new ArrayList<>();
+        for (final Answer answer : answers)
+        {
+            final ProducerRecord<byte[], byte[]> record =
+                new ProducerRecord<>(KafkaTopics.BALANCE_RESULTS, null, timestampMs, answer.key(), answer.value());
+            record.headers().add(SOURCE_HEADER,
+                (answer.source().partition() + "@" + answer.source().offset()).getBytes(StandardCharsets.US_ASCII));
+            acks.add(producer.send(record, (metadata, failure) ->
+            {
+                if (null != failure)
+                {
+                    // Later answers to the same user must not overtake this one.
+                    producer.close(Duration.ZERO);
+                }
+            }));
+            failPoints.accept(FailPoint.ANSWER_SENT);
+        }
+        for (final Future<RecordMetadata> ack : acks)
+        {
+            await(ack);
+        }
+    }
+
+    private void await(final Future<RecordMetadata> ack) throws Exception
+    {
+        while (true)
+        {
+            try
+            {
+                ack.get(KEEPALIVE_MS, TimeUnit.MILLISECONDS);
+                return;
+            }
+            catch (final TimeoutException ex)
+            {
+                listener.onWait("no acknowledgement of an answer");
+            }
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.quietClose(() -> producer.close(DRAIN_TIMEOUT));
+    }
+}
