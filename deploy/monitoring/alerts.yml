@@ -164,6 +164,15 @@ groups:
       summary: The bridge has stopped writing to {{ $labels.part }}.
       description: An event did not follow from the one before, or the store belongs to another exchange. Nothing was skipped. Read error in the bridge's /status. To fill the store afresh, see "Fill a store again" in the manual.
       runbook: docs/operating/alerts.md#lockstepsinkhalted
+  - alert: LockstepOperationsStalled
+    expr: lockstep_bridge_operations_stalled_seconds > 60
+    for: 1m
+    labels:
+      severity: critical
+    annotations:
+      summary: The bridge has not answered deposits and withdrawals for {{ $value | humanizeDuration }}.
+      description: Records wait in balance.operations. None is lost, and each is answered when the cause is gone. Read error under operations in the bridge's /status.
+      runbook: docs/operating/alerts.md#lockstepoperationsstalled
   - alert: LockstepSlowAnswers
     expr: histogram_quantile(0.5, sum by (le) (rate(lockstep_gateway_command_seconds_bucket[2m]))) > 0.01 or histogram_quantile(0.99, sum by (le) (rate(lockstep_gateway_command_seconds_bucket[2m]))) > 0.025
     for: 5m

@@ -159,6 +159,14 @@ alerts:
   meaning: An event did not follow from the one before, or the store belongs to another exchange. Nothing was skipped.
   action: Read error in the bridge's /status. To fill the store afresh, see "Fill a store again" in the manual.
 
+- name: LockstepOperationsStalled
+  severity: critical
+  for: 1m
+  expr: lockstep_bridge_operations_stalled_seconds > 60
+  summary: The bridge has not answered deposits and withdrawals for {{ $value | humanizeDuration }}.
+  meaning: Records wait in balance.operations. None is lost, and each is answered when the cause is gone.
+  action: Read error under operations in the bridge's /status.
+
 - name: LockstepSlowAnswers
   severity: warning
   for: 5m
@@ -372,6 +380,8 @@ dashboards:
     unit: s
     expr: histogram_quantile(0.99, sum by (le, stage) (rate(lockstep_bridge_event_age_seconds_bucket[1m])))
     legend: '{{stage}}'
+  - {title: Deposits and withdrawals, unit: ops, expr: 'rate(lockstep_bridge_operations_total[1m])', legend: '{{result}}'}
+  - {title: Deposits and withdrawals that wait, expr: lockstep_bridge_operations_waiting, legend: '{{instance}}'}
   - {title: Time without an event, unit: s, expr: lockstep_bridge_silence_seconds, legend: silence}
 
 - name: gateway

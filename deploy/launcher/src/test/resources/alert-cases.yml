@@ -30,6 +30,7 @@ healthy:
   lockstep_bridge_stored_events_total{instance="b",sink="kafka"}: 0+15000x400
   lockstep_bridge_stored_events_total{instance="b",sink="cql"}: 0+15000x400
   lockstep_bridge_state{instance="b",part="kafka"}: '0x400'
+  lockstep_bridge_operations_stalled_seconds{instance="b"}: '0x400'
   lockstep_verify_ok{instance="b"}: 1x400
   lockstep_verify_time_seconds{instance="b"}: '0x400'
   lockstep_backup_time_seconds{instance="n0"}: '0x400'
@@ -100,6 +101,8 @@ cases:
   series: {'lockstep_bridge_state{instance="b",part="kafka"}': 1x400}
 - alert: LockstepSinkHalted
   series: {'lockstep_bridge_state{instance="b",part="kafka"}': 2x400}
+- alert: LockstepOperationsStalled
+  series: {'lockstep_bridge_operations_stalled_seconds{instance="b"}': 0+15x400}
 - alert: LockstepSlowAnswers
   series:
     'lockstep_gateway_command_seconds_bucket{instance="g",le="0.005"}': 0+980x400

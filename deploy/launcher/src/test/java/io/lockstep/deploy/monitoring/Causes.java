@@ -8,7 +8,13 @@ import io.lockstep.deploy.parts.ClusterSnapshot;
 import io.lockstep.deploy.parts.CqlSessions;
 import io.lockstep.deploy.parts.SinkOrder;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -61,6 +67,8 @@ final class Causes
                 "LockstepStoreBehind", "LockstepStoreFarBehind", "LockstepNothingStored", "LockstepSinkRetrying"),
             cause("somebody deletes a topic and makes it anew", this::makeTopicAnew, this::fillTopic,
                 "LockstepSinkHalted"),
+            cause("Kafka rejects the answers to deposits", this::rejectAnswers, () -> limitAnswerBytes(1 << 20),
+                "LockstepOperationsStalled"),
             cause("a node was away while many traded", this::startLate, this::mend, "LockstepNodeBehind"),
             cause("somebody fills the disk", () -> disk.fill(20), () -> disk.free(), "LockstepDiskFilling"),
             cause("somebody has filled the disk", () -> disk.fillUpTo(3), () -> disk.free(), "LockstepDiskFull"),
@@ -213,10 +221,35 @@ final class Causes
         exchange.awaitEvents(15_000);
     }
 
+    private Map<String, Object> broker()
+    {
+        return Map.of("bootstrap.servers", "127.0.0.1:" + exchange.instance().settings().ports().kafka());
+    }
+
+    private void rejectAnswers() throws Exception
+    {
+        limitAnswerBytes(100);
+        try (KafkaProducer<String, String> producer =
+            new KafkaProducer<>(broker(), new StringSerializer(), new StringSerializer()))
+        {
+            producer.send(new ProducerRecord<>("balance.operations", "unreadable")).get();
+        }
+    }
+
+    private void limitAnswerBytes(final int bytes) throws Exception
+    {
+        try (Admin admin = Admin.create(broker()))
+        {
+            admin.incrementalAlterConfigs(Map.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, "balance.operations.results"),
+                List.of(new AlterConfigOp(
+                new ConfigEntry("max.message.bytes", Integer.toString(bytes)), AlterConfigOp.OpType.SET)))).all().get();
+        }
+    }
+
     private void makeTopicAnew() throws Exception
     {
-        final int port = exchange.instance().settings().ports().kafka();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port)))
+        try (Admin admin = Admin.create(broker()))
         {
             admin.deleteTopics(List.of(TOPIC)).all().get();
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short)1))).all().get();
