@@ -50,7 +50,8 @@ public final class BalanceOperations implements AutoCloseable
 
     private static final Logger LOG = LoggerFactory.getLogger(BalanceOperations.class);
     private static final String GROUP = "lockstep-balance-operations";
-    private static final Duration POLL = Duration.ofMillis(100);
+    /** Records end the wait. It bounds the delay of the session's keep-alives, and of a stop. */
+    private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration CLOSE = Duration.ofSeconds(2);
     /** An answer repeats at most this much of an unreadable record's key, so that the broker always accepts it. */
     private static final int MAX_KEY_BYTES = 1_024;

@@ -85,6 +85,8 @@ public final class CassandraPart
                 "-Dcassandra.triggers_dir=" + data.resolve("triggers"),
                 "-Dlogback.configurationFile=" + logback.toUri(),
                 "-Dcassandra-foreground=yes",
+                // The clock of its timeouts. A thread wakes to advance it, every 2 ms by default.
+                "-Dcassandra.approximate_time_precision_ms=50",
                 "-Dcassandra.ring_delay_ms=0",
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
                 "-Dcassandra.superuser_setup_delay_ms=0")

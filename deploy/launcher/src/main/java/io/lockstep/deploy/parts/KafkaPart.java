@@ -102,6 +102,7 @@ public final class KafkaPart
             .mapToObj((id) -> id + "@" + StoreLayout.host(id) + ":" + controllerPort).collect(Collectors.joining(","));
         final String protocol = settings.stores().isSecured() ? "SASL_PLAINTEXT" : "PLAINTEXT";
         // A killed broker waits, when it comes back, for its own old session to end: keep that session short.
+        // An idle controller would write and fsync a no-op record twice a second.
         return """
             process.roles=broker,controller
             node.id=%4$d
@@ -127,6 +128,7 @@ public final class KafkaPart
             log.cleaner.dedupe.buffer.size=2097152
             broker.session.timeout.ms=3000
             broker.heartbeat.interval.ms=500
+            metadata.max.idle.interval.ms=0
             """.formatted(client, controller, data, broker, voters, protocol, brokers, brokers / 2 + 1) +
             (brokers > 1 ? REPLICATION : "");
     }
