@@ -9,6 +9,7 @@ import io.lockstep.settlement.verify.Check;
 import io.lockstep.settlement.verify.EventModel;
 import io.lockstep.settlement.verify.KafkaCheck;
 import io.lockstep.settlement.verify.KafkaReader;
+import io.lockstep.settlement.verify.LiveCorruptions;
 import io.lockstep.settlement.verify.StoreCheck;
 import io.lockstep.settlement.verify.StoreReader;
 import io.lockstep.settlement.verify.StreamCheck;
@@ -124,6 +125,7 @@ class StoresEndToEndTest
             System.out.println("processor time: Cassandra " + (cassandra.cpuMs() - storeCpuMs) +
                 " ms, bridge and Kafka " + (ownCpuMs() - ownCpuMs) + " ms");
             verify(configuration, events);
+            LiveCorruptions.assertEveryColumnIsFound(configuration, events);
         }
     }
 
@@ -193,7 +195,7 @@ class StoresEndToEndTest
         }
         final List<String> broken = checks.stream().filter((check) -> !check.isOk()).map(Check::line).toList();
         assertEquals(List.of(), broken);
-        assertEquals("ok    kafka engine.outputs: " + (2L * events.size() + 1) + " checked, 0 repeats", checks.stream()
+        assertEquals("ok    kafka engine.outputs: " + events.size() + " checked, 0 repeats", checks.stream()
             .filter((check) -> "kafka engine.outputs".equals(check.name())).findFirst().orElseThrow().line());
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.settlement;
 
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
@@ -7,6 +8,7 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.OrderListCreatedEncoder;
 import io.lockstep.sbe.event.OrderPendingEncoder;
+import io.lockstep.sbe.event.OrderRenamedEncoder;
 import io.lockstep.settlement.EventStreamFixture.Order;
 
 import static io.lockstep.settlement.EventStreamFixture.NONE;
@@ -68,6 +70,23 @@ public final class WorkingOrders
             .clientOrderId("order-" + orderId);
         stream.end(pending.encodedLength(), pending.eventHeader());
         return listId;
+    }
+
+    /**
+     * An amendment that gives an open order another client order id and takes one lot off.
+     *
+     * @param stream        to go on with.
+     * @param orderId       that is open.
+     * @param clientOrderId from now on.
+     */
+    public static void rename(final EventStreamFixture stream, final long orderId, final String clientOrderId)
+    {
+        final OrderRenamedEncoder renamed = new OrderRenamedEncoder()
+            .wrapAndApplyHeader(stream.buffer, 0, stream.header)
+            .orderId(orderId).accountId(stream.orders.get(orderId).accountId).instrumentId(1)
+            .oldClientOrderId("order-" + orderId).clientOrderId(clientOrderId);
+        stream.more().end(renamed.encodedLength(), renamed.eventHeader());
+        stream.reduce(orderId, 1, CloseReason.USER_REQUEST);
     }
 
     /**

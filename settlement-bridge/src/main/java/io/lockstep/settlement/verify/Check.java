@@ -1,17 +1,32 @@
 package io.lockstep.settlement.verify;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * One thing that must hold, and how it went. Single-threaded.
  */
 public final class Check
 {
+    /** Labels of tallies. {@code chaos settlement} parses them. */
+    static final String MISSING = "missing";
+    static final String REPEATS = "repeats";
+
     private static final int SAMPLES = 3;
+    /** Damaged records may have any number of field names, and values of any length. */
+    private static final int MAX_FIELDS = 64;
+    private static final int MAX_SHOWN_CHARS = 80;
 
     private final String name;
     private final List<String> samples = new ArrayList<>();
+    private final Set<String> wrongFields = new TreeSet<>();
+    private final Map<String, Long> tallies = new LinkedHashMap<>();
     private long looked;
     private long failures;
     private String note = "";
@@ -48,13 +63,69 @@ public final class Check
      * @param holds  whether it does.
      * @param reason in words, when not.
      */
-    public void require(final boolean holds, final java.util.function.Supplier<String> reason)
+    public void require(final boolean holds, final Supplier<String> reason)
     {
         looked++;
         if (!holds)
         {
             fail(reason.get());
         }
+    }
+
+    /** Fails and names the field unless both normalised values are equal. Does not count as a look. */
+    void compare(final Supplier<String> subject, final String field, final Object actual, final Object expected)
+    {
+        if (!Objects.equals(actual, expected))
+        {
+            failField(field, () -> subject.get() + " has " + shown(field) + " " + shown(actual) + " instead of " +
+                shown(expected));
+        }
+    }
+
+    void failField(final String field, final Supplier<String> reason)
+    {
+        nameField(field);
+        fail(samples.size() < SAMPLES ? reason.get() : "");
+    }
+
+    void nameField(final String field)
+    {
+        if (wrongFields.size() < MAX_FIELDS)
+        {
+            wrongFields.add(shown(field));
+        }
+    }
+
+    /** One short line, whatever the store holds. */
+    static String shown(final Object value)
+    {
+        final String text = String.valueOf(value);
+        return (text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "…" : text)
+            .replaceAll("\\p{Cntrl}", "?");
+    }
+
+    /** A count that is shown with the result and adds up over the ranges. */
+    void tally(final String label, final long count)
+    {
+        tallies.merge(label, count, Long::sum);
+    }
+
+    void failMissing(final Supplier<String> subject)
+    {
+        tally(MISSING, 1);
+        fail(samples.size() < SAMPLES ? subject.get() + " is missing" : "");
+    }
+
+    void failRepeated(final Supplier<String> subject)
+    {
+        tally(REPEATS, 1);
+        fail(samples.size() < SAMPLES ? subject.get() + " is there twice" : "");
+    }
+
+    /** The columns of a table, or the parts of a record, that were wrong at least once. */
+    Set<String> wrongFields()
+    {
+        return wrongFields;
     }
 
     /**
@@ -67,6 +138,8 @@ public final class Check
         looked += other.looked;
         failures += other.failures;
         other.samples.stream().limit(SAMPLES - samples.size()).forEach(samples::add);
+        other.wrongFields.forEach(this::nameField);
+        other.tallies.forEach(this::tally);
         note = other.note;
     }
 
@@ -102,20 +175,28 @@ public final class Check
         return looked;
     }
 
+    String reasons()
+    {
+        return String.join("; ", samples);
+    }
+
     /**
      * @return one line for a person.
      */
     public String line()
     {
-        final StringBuilder line = new StringBuilder(isOk() ? "ok    " : "FAIL  ")
+        final StringBuilder line = new StringBuilder(!isOk() ? "FAIL  " : 0 == looked ? "none  " : "ok    ")
             .append(name).append(": ").append(looked).append(" checked");
+        tallies.forEach((label, count) -> line.append(", ").append(count).append(' ').append(label));
         if (!note.isEmpty())
         {
             line.append(", ").append(note);
         }
         if (!isOk())
         {
-            line.append(", ").append(failures).append(" wrong: ").append(String.join("; ", samples));
+            line.append(", ").append(failures).append(" wrong")
+                .append(wrongFields.isEmpty() ? "" : " (" + String.join(", ", wrongFields) + ")")
+                .append(": ").append(reasons());
         }
         return line.toString();
     }

@@ -16,16 +16,16 @@ import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.settlement.cql.Table;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongArrayList;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The exchange's books, kept again from the business fields of the events alone, and compared with the balances that
@@ -36,16 +36,19 @@ public final class EventModel
     private final EventView view = new EventView();
     private final Check known = new Check("events known");
     private final ReferenceBook reference = new ReferenceBook();
-    private final Ledger ledger = new Ledger();
+    private final ExpectedTables tables = new ExpectedTables();
+    private final Ledger ledger = new Ledger(tables);
     private final MoneyBookkeeping money = new MoneyBookkeeping(ledger);
     private final OrderBookkeeping orders = new OrderBookkeeping(ledger, reference);
     private final TradeChecks tradeChecks = new TradeChecks(ledger, reference);
-    private final SumFacts sums = new SumFacts();
-    private final MovementFacts movements = new MovementFacts();
-    private final Long2ObjectHashMap<TradeFact> trades = new Long2ObjectHashMap<>();
-    /** By day since the epoch. */
-    private final TreeMap<Long, Long> firstSeqs = new TreeMap<>();
-    private long today = -1;
+    private final ExpectedReference referenceRows = new ExpectedReference(tables);
+    private final ExpectedOrders orderRows = new ExpectedOrders(tables, orders.orders());
+    private final ExpectedTrades tradeRows = new ExpectedTrades(tables);
+    private final ExpectedSums sums = new ExpectedSums(tables);
+    private final ExpectedMovements movements = new ExpectedMovements(tables);
+    /** The cluster time of each event of the range. */
+    private final LongArrayList timesNs = new LongArrayList();
+    private long lastTradeId;
     private long events;
 
     /**
@@ -58,10 +61,25 @@ public final class EventModel
         events++;
         final long eventSeq = view.header().eventSeq();
         final boolean isLastOfCommand = 0 != view.header().lastOfCommand();
-        beginDay(TimeUnit.NANOSECONDS.toDays(view.header().clusterTimeNs()), eventSeq);
+        timesNs.addLong(view.header().clusterTimeNs());
+        tables.beginEvent(eventSeq, view.header().clusterTimeNs());
         ledger.begin(eventSeq);
         money.begin(view);
-        sums.begin(view);
+        keepBooks();
+        expectRows();
+        tables.endEvent();
+
+        known.require(view.isKnown(), () -> "event " + eventSeq + " is of template " + view.templateId() +
+            ", which this version does not know");
+        ledger.end(isLastOfCommand);
+        if (isLastOfCommand)
+        {
+            tradeChecks.endCommand(eventSeq);
+        }
+    }
+
+    private void keepBooks()
+    {
         switch (view.templateId())
         {
             case AssetCreatedDecoder.TEMPLATE_ID -> reference.asset(view.asset());
@@ -74,16 +92,8 @@ public final class EventModel
             case AccountCreatedDecoder.TEMPLATE_ID -> reference.account(view.account());
             case AccountChangedDecoder.TEMPLATE_ID -> reference.account(view.accountChanged());
             case FeesChangedDecoder.TEMPLATE_ID -> reference.fees(view.fees());
-            case BalanceChangedDecoder.TEMPLATE_ID ->
-            {
-                money.changed(view, view.balance());
-                movements.changed(view, view.balance());
-            }
-            case OrderAcceptedDecoder.TEMPLATE_ID ->
-            {
-                orders.accepted(view, view.accepted());
-                sums.accepted(view.accepted().accountId(), view.accepted().instrumentId());
-            }
+            case BalanceChangedDecoder.TEMPLATE_ID -> money.changed(view, view.balance());
+            case OrderAcceptedDecoder.TEMPLATE_ID -> orders.accepted(view, view.accepted());
             case OrderTriggeredDecoder.TEMPLATE_ID -> orders.triggered(view, view.triggered());
             case OrderPendingDecoder.TEMPLATE_ID -> orders.pending(view, view.pending());
             case OrderFollowingDecoder.TEMPLATE_ID -> orders.following(view.following());
@@ -91,28 +101,52 @@ public final class EventModel
             case OrderHoldRaisedDecoder.TEMPLATE_ID -> orders.raised(view.holdRaised());
             case OrderMovedDecoder.TEMPLATE_ID -> orders.moved(view, view.moved());
             case OrderReducedDecoder.TEMPLATE_ID -> orders.reduced(view, view.reduced());
-            case OrderReplacedDecoder.TEMPLATE_ID ->
-            {
-                orders.replaced(view, view.replaced());
-                sums.replaced(view.replaced().accountId(), view.replaced().instrumentId());
-            }
-            case OrderClosedDecoder.TEMPLATE_ID ->
-            {
-                orders.closed(view, view.closed());
-                sums.closed(view.closed());
-            }
+            case OrderRenamedDecoder.TEMPLATE_ID -> orders.renamed(view.renamed());
+            case OrderReplacedDecoder.TEMPLATE_ID -> orders.replaced(view, view.replaced());
+            case OrderClosedDecoder.TEMPLATE_ID -> orders.closed(view, view.closed());
             case TradeDecoder.TEMPLATE_ID -> trade(view.trade());
             default ->
             {
                 // Moves no money and no order.
             }
         }
-        known.require(view.isKnown(), () -> "event " + eventSeq + " is of template " + view.templateId() +
-            ", which this version does not know");
-        ledger.end(isLastOfCommand);
-        if (isLastOfCommand)
+    }
+
+    /** The ledger has added the rows of the balance legs by now. */
+    private void expectRows()
+    {
+        switch (view.templateId())
         {
-            tradeChecks.endCommand(eventSeq);
+            case BalanceChangedDecoder.TEMPLATE_ID -> movements.changed(view.balance());
+            case OrderAcceptedDecoder.TEMPLATE_ID ->
+            {
+                orderRows.accepted(view.accepted());
+                sums.accepted(view.accepted().accountId(), view.accepted().instrumentId());
+            }
+            case OrderTriggeredDecoder.TEMPLATE_ID -> orderRows.triggered(view.triggered());
+            case OrderPendingDecoder.TEMPLATE_ID -> orderRows.pending(view.pending());
+            case OrderFollowingDecoder.TEMPLATE_ID -> orderRows.following(view.following());
+            case OrderListCreatedDecoder.TEMPLATE_ID -> orderRows.listed(view.orderList());
+            case OrderMovedDecoder.TEMPLATE_ID -> orderRows.moved(view.moved());
+            case OrderReducedDecoder.TEMPLATE_ID -> orderRows.reduced(view.reduced());
+            case OrderRenamedDecoder.TEMPLATE_ID -> orderRows.renamed(view.renamed());
+            case OrderReplacedDecoder.TEMPLATE_ID ->
+            {
+                orderRows.replaced(view.replaced());
+                sums.replaced(view.replaced().accountId(), view.replaced().instrumentId());
+            }
+            case OrderClosedDecoder.TEMPLATE_ID ->
+            {
+                orderRows.closed(view.closed());
+                sums.closed(view.closed());
+            }
+            case TradeDecoder.TEMPLATE_ID ->
+            {
+                tradeRows.trade(view.trade());
+                orderRows.filled(view.trade());
+                sums.trade(view.trade());
+            }
+            default -> referenceRows.onEvent(view);
         }
     }
 
@@ -122,11 +156,15 @@ public final class EventModel
      */
     public void beginRange()
     {
-        ledger.legs().clear();
-        trades.clear();
+        timesNs.clear();
         orders.beginRange();
-        sums.beginRange();
-        movements.beginRange();
+        tables.beginRange(Map.of(
+            Table.ORDERS, orderRows::isOpen,
+            Table.TRAILING_STOPS, orderRows::isOpen,
+            Table.CANDLES, sums::isOpen,
+            Table.TRADE_DAYS, sums::isOpen,
+            Table.ACCOUNT_STATISTICS, sums::isOpen,
+            Table.DEPOSITS_AND_WITHDRAWALS, ExpectedMovements::isOpen));
     }
 
     private void trade(final TradeDecoder trade)
@@ -135,7 +173,6 @@ public final class EventModel
         final int quote = trade.quoteAssetId();
         final long paid = Math.addExact(trade.quoteAmount(), trade.buyerRefund());
         tradeChecks.trade(trade);
-        sums.trade(trade);
         orders.filled(view, trade, paid);
 
         final long buyer = trade.buyerAccountId();
@@ -156,36 +193,21 @@ public final class EventModel
             ledger.leg(5, TradeChecks.REVENUE_ACCOUNT_ID, quote, trade.sellerFee(), 0, trade.revenueQuote(),
                 "trade_fee", refId);
         }
-        final TradeFact before = trades.put(trade.tradeId(), new TradeFact(view, trade));
-        tradeChecks.amounts().require(null == before, () -> "trade " + trade.tradeId() + " happened twice");
+        tradeChecks.amounts().require(trade.tradeId() > lastTradeId,
+            () -> "trade " + trade.tradeId() + " follows trade " + lastTradeId);
+        lastTradeId = trade.tradeId();
     }
 
-    private void beginDay(final long day, final long eventSeq)
+    /** The cluster time of an event of the range. */
+    long timeNs(final long eventSeq)
     {
-        if (day != today)
-        {
-            today = day;
-            firstSeqs.put(day, eventSeq);
-        }
+        final long index = timesNs.size() - 1 - (events - eventSeq);
+        return index < 0 || index >= timesNs.size() ? 0 : timesNs.getLong((int)index);
     }
 
-    /**
-     * @param timeMs since the epoch.
-     * @return the first event of the first day that begins later; the largest number when none is known.
-     */
-    long firstSeqAfter(final long timeMs)
+    long lastTradeId()
     {
-        final Map.Entry<Long, Long> day = firstSeqs.higherEntry(TimeUnit.MILLISECONDS.toDays(timeMs));
-        return null == day ? Long.MAX_VALUE : day.getValue();
-    }
-
-    /**
-     * @param assetId any.
-     * @return decimals of the asset, or -1 when it is not known.
-     */
-    int assetScale(final long assetId)
-    {
-        return reference.assetScale(assetId);
+        return lastTradeId;
     }
 
     ReferenceBook reference()
@@ -193,9 +215,9 @@ public final class EventModel
         return reference;
     }
 
-    Ledger ledger()
+    ExpectedReference referenceRows()
     {
-        return ledger;
+        return referenceRows;
     }
 
     OrderBookkeeping orders()
@@ -203,19 +225,9 @@ public final class EventModel
         return orders;
     }
 
-    SumFacts sums()
+    ExpectedTables tables()
     {
-        return sums;
-    }
-
-    MovementFacts movements()
-    {
-        return movements;
-    }
-
-    Long2ObjectHashMap<TradeFact> trades()
-    {
-        return trades;
+        return tables;
     }
 
     /**
@@ -233,6 +245,6 @@ public final class EventModel
     {
         return List.of(known, reference.changes(), ledger.conservation(), ledger.versions(), ledger.balances(),
             ledger.reservations(), money.movements(), tradeChecks.amounts(), tradeChecks.fees(),
-            tradeChecks.auctions(), orders.holds(), orders.triggers(), orders.fills(), orders.reports().sequences());
+            tradeChecks.auctions(), orders.holds(), orders.triggers(), orders.fills(), orders.sequences());
     }
 }

@@ -1,103 +1,141 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.settlement.cql.Table;
+
 import java.math.BigInteger;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Map;
-import java.util.TreeMap;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 
-/** A row that several events write, as it must be after the last of them. Mutable. */
-final class ExpectedRow
+/** One row as the store must hold it. A column that was never set must be null there. Mutable. */
+final class ExpectedRow implements Fields
 {
-    private final long beginMs;
-    private final long endMs;
-    private final Map<String, Object> columns = new TreeMap<>();
-    private long lastSeq;
+    private static final int FIRST_SEQ = 1;
+    private static final int LAST_SEQ = 2;
+    private static final int BEGIN_MS = 3;
+    private static final int LAST_MS = 4;
+    private static final int STAMPS = 4;
 
-    /** What tells a row from the others of its table. */
-    record Key(long first, long second, long third)
+    private final Table table;
+    /** The columns, followed by the stamps in reverse order. */
+    private final Object[] cells;
+
+    ExpectedRow(final Table table, final Object[] key)
     {
+        this.table = table;
+        cells = Arrays.copyOf(key, table.columns().size() + STAMPS);
     }
 
-    /**
-     * @param beginMs of the time that it stands for.
-     * @param endMs   from when on no event belongs to it.
-     */
-    ExpectedRow(final long beginMs, final long endMs)
+    ExpectedRow(final Table table, final byte[] packed)
     {
-        this.beginMs = beginMs;
-        this.endMs = endMs;
+        this.table = table;
+        cells = Cells.unpack(packed, table.columns().size() + STAMPS);
     }
 
-    /** In the column by which people ask for a month: yyyymm in UTC. */
-    ExpectedRow inMonth()
+    Table table()
     {
-        final LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(beginMs), ZoneOffset.UTC);
-        return last("month", day.getYear() * 100 + day.getMonthValue());
+        return table;
     }
 
-    ExpectedRow changedBy(final long eventSeq)
+    long keyHash()
     {
-        lastSeq = eventSeq;
+        return Cells.hash(cells, table.primaryKeyColumns());
+    }
+
+    byte[] pack(final ByteBuffer scratch)
+    {
+        return Cells.pack(cells, scratch);
+    }
+
+    /** The values by column index. Further elements follow them. */
+    Object[] cells()
+    {
+        return cells;
+    }
+
+    @Override
+    public Object get(final String column)
+    {
+        return cells[table.indexOf(column)];
+    }
+
+    /** Null and {@link Fields#MISSING} leave the column unchanged. */
+    ExpectedRow set(final String column, final Object value)
+    {
+        if (null != value && !(value instanceof Long number && MISSING == number))
+        {
+            cells[table.indexOf(column)] = Cells.normalise(value);
+        }
         return this;
     }
 
-    ExpectedRow add(final String column, final long value)
+    ExpectedRow copy(final ExpectedRow source, final String... columns)
     {
-        columns.merge(column, BigInteger.valueOf(value), (sum, next) -> ((BigInteger)sum).add((BigInteger)next));
+        for (final String column : columns)
+        {
+            set(column, source.get(column));
+        }
         return this;
     }
 
-    ExpectedRow first(final String column, final Object value)
+    ExpectedRow first(final String column, final long value)
     {
-        columns.putIfAbsent(column, value);
-        return this;
-    }
-
-    ExpectedRow last(final String column, final Object value)
-    {
-        columns.put(column, value);
-        return this;
+        return null == get(column) ? set(column, value) : this;
     }
 
     ExpectedRow highest(final String column, final long value)
     {
-        columns.merge(column, value, (highest, next) -> Math.max((Long)highest, (Long)next));
-        return this;
+        return value > number(column) ? set(column, value) : this;
     }
 
     ExpectedRow lowest(final String column, final long value)
     {
-        columns.merge(column, value, (lowest, next) -> Math.min((Long)lowest, (Long)next));
+        return null == get(column) || value < number(column) ? set(column, value) : this;
+    }
+
+    ExpectedRow add(final String column, final long value)
+    {
+        final Object sum = first(column, 0).get(column);
+        return set(column,
+            (sum instanceof BigInteger big ? big : BigInteger.valueOf((Long)sum)).add(BigInteger.valueOf(value)));
+    }
+
+    void writtenBy(final long eventSeq, final long timeMs)
+    {
+        if (null == cells[cells.length - FIRST_SEQ])
+        {
+            cells[cells.length - FIRST_SEQ] = eventSeq;
+            since(timeMs);
+        }
+        cells[cells.length - LAST_SEQ] = eventSeq - firstSeq();
+        cells[cells.length - LAST_MS] = timeMs - beginMs();
+    }
+
+    /** A sum begins with its period, not with its first event. */
+    ExpectedRow since(final long beginMs)
+    {
+        final long lastMs = null == cells[cells.length - LAST_MS] ? beginMs : lastMs();
+        cells[cells.length - BEGIN_MS] = beginMs;
+        cells[cells.length - LAST_MS] = lastMs - beginMs;
         return this;
     }
 
-    long beginMs()
+    long firstSeq()
     {
-        return beginMs;
-    }
-
-    boolean isOver(final long timeMs)
-    {
-        return endMs <= timeMs;
+        return (Long)cells[cells.length - FIRST_SEQ];
     }
 
     long lastSeq()
     {
-        return lastSeq;
+        return firstSeq() + (Long)cells[cells.length - LAST_SEQ];
     }
 
-    /** What a row has otherwise, or null. */
-    String difference(final Fields row)
+    long beginMs()
     {
-        for (final Map.Entry<String, Object> column : columns.entrySet())
-        {
-            if (!column.getValue().toString().equals(row.text(column.getKey())))
-            {
-                return column.getKey() + " " + row.text(column.getKey()) + " instead of " + column.getValue();
-            }
-        }
-        return null;
+        return (Long)cells[cells.length - BEGIN_MS];
+    }
+
+    long lastMs()
+    {
+        return beginMs() + (Long)cells[cells.length - LAST_MS];
     }
 }

@@ -1,33 +1,38 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.client.event.EventView;
-import io.lockstep.sbe.EventChain;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.lockstep.settlement.kafka.KafkaTopics;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-import java.math.BigDecimal;
-import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
-/**
- * What Kafka holds against what the stream says: engine.outputs byte for byte after dropping repeats, balance.events
- * leg by leg. Fed by a reader of the topics, or by a test. Single-threaded.
- */
+/** Compares all topics with one range of the event stream. Single-threaded. */
 public final class KafkaCheck
 {
-    private final Check outputs = new Check("kafka engine.outputs");
-    private final Check balances = new Check("kafka balance.events");
-    private final RetainedLegs retained = new RetainedLegs();
-    private final StreamCheck stream;
-    private final EventModel model;
-    private final EventView view = new EventView();
-    private final UnsafeBuffer buffer = new UnsafeBuffer();
-    private final long firstSeq;
-    private final long lastSeq;
-    private long expectedSeq;
-    private long repeats;
-    private long missing;
-    private long legRepeats;
-    private long newestSeq;
+    private static final Pattern LEASE = Pattern.compile("\\d+ (held|free) .+|-1 clock probe", Pattern.DOTALL);
+
+    private final EventTopicCheck outputs;
+    private final EventTopicCheck reference;
+    private final BalanceTopicCheck balances;
+    private final OperationTopicsCheck operations;
+    private final Check writer = new Check("kafka " + KafkaTopics.WRITER);
+    private final List<Check> absentTopics = new ArrayList<>();
+
+    /** Delivers the records of the topics. */
+    interface RecordSource
+    {
+        /** By partition: the offset of the oldest retained record. Empty if the topic does not exist. */
+        Map<Integer, Long> beginOffsets(String topic);
+
+        /** By partition: the offset up to which the bridge has answered balance.operations. */
+        Map<Integer, Long> answeredOffsets();
+
+        void scan(String topic, Consumer<ConsumerRecord<byte[], byte[]>> target);
+    }
 
     /**
      * @param stream that is the truth.
@@ -35,128 +40,71 @@ public final class KafkaCheck
      */
     public KafkaCheck(final StreamCheck stream, final EventModel model)
     {
-        this.stream = stream;
-        this.model = model;
-        this.firstSeq = stream.firstSeq();
-        this.lastSeq = stream.size();
-        this.expectedSeq = firstSeq;
+        outputs = new EventTopicCheck(KafkaTopics.ENGINE_OUTPUTS, stream, model);
+        reference = new EventTopicCheck(KafkaTopics.REFERENCE_DATA, stream, model);
+        balances = new BalanceTopicCheck(stream, model);
+        operations = new OperationTopicsCheck(stream, model);
     }
 
-    /**
-     * @param headerSeq event sequence in the record's header.
-     * @param value     of the record.
-     */
-    public void onOutput(final long headerSeq, final byte[] value)
+    void read(final RecordSource source)
     {
-        newestSeq = Math.max(newestSeq, headerSeq);
-        if (headerSeq > lastSeq || headerSeq > 0 && headerSeq < firstSeq)
+        scan(source, KafkaTopics.ENGINE_OUTPUTS, outputs::onRecord);
+        scan(source, KafkaTopics.REFERENCE_DATA, reference::onRecord);
+        source.beginOffsets(KafkaTopics.BALANCE_EVENTS).forEach(balances::onPartition);
+        scan(source, KafkaTopics.BALANCE_EVENTS, balances::onRecord);
+        source.answeredOffsets().forEach(operations::onCommitted);
+        source.beginOffsets(KafkaTopics.BALANCE_RESULTS).forEach(operations::onResultPartition);
+        scan(source, KafkaTopics.BALANCE_RESULTS, operations::onAnswer);
+        scan(source, KafkaTopics.BALANCE_OPERATIONS, operations::onOperation);
+        scan(source, KafkaTopics.WRITER, this::onLease);
+    }
+
+    private void scan(
+        final RecordSource source, final String topic, final Consumer<ConsumerRecord<byte[], byte[]>> target)
+    {
+        if (source.beginOffsets(topic).isEmpty())
         {
-            return;
-        }
-        buffer.wrap(value);
-        final long eventSeq = view.wrap(buffer, 0).header().eventSeq();
-        final long computed = EventChain.next(
-            eventSeq >= firstSeq && eventSeq <= lastSeq ? stream.hash(eventSeq - 1) : 0,
-            buffer, 0, value.length);
-        final long stored = buffer.getLong(value.length - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN);
-        final boolean sameBytes = eventSeq == headerSeq && computed == stream.hash(eventSeq) &&
-            stored == computed;
-        outputs.require(sameBytes, () -> "event " + headerSeq + " has other bytes than in the stream");
-        if (headerSeq < expectedSeq)
-        {
-            repeats++;
+            final Check check = new Check("kafka topics");
+            check.require(false, () -> "topic " + topic + " does not exist");
+            absentTopics.add(check);
         }
         else
         {
-            final long expected = expectedSeq;
-            missing += headerSeq - expected;
-            outputs.require(headerSeq == expected, () -> "event " + headerSeq + " where " + expected + " should be");
-            expectedSeq = headerSeq + 1;
+            source.scan(topic, target);
         }
     }
 
-    /**
-     * @param partition   of balance.events, before its records.
-     * @param beginOffset of the first record that Kafka still holds there, or will get.
-     */
-    public void onBalancePartition(final int partition, final long beginOffset)
+    /** A lease follows from no event, so only its form is checked. */
+    private void onLease(final ConsumerRecord<byte[], byte[]> stored)
     {
-        retained.begin(partition, beginOffset);
-    }
-
-    /**
-     * @param partition of the record.
-     * @param offset    of the record.
-     * @param leg       its JSON, by name.
-     */
-    public void onBalanceEvent(final int partition, final long offset, final Fields leg)
-    {
-        final long eventSeq = leg.number("event_seq");
-        retained.onRecord(partition, offset, eventSeq, leg.number("leg"));
-        newestSeq = Math.max(newestSeq, eventSeq);
-        if (eventSeq > lastSeq || eventSeq > 0 && eventSeq < firstSeq)
+        final TopicRecord record = new TopicRecord(stored, writer);
+        writer.looked();
+        record.expectKey(null);
+        record.expectPartition(0);
+        record.expectHeaders(Map.of());
+        if (!LEASE.matcher(String.valueOf(TopicRecord.text(stored.value()))).matches())
         {
-            return;
-        }
-        final long digest = LegFacts.digest(eventSeq, leg.number("leg"), leg.number("user_id"),
-            leg.number("asset_id"), raw(leg, "delta_avail"), raw(leg, "delta_frozen"), raw(leg, "avail"),
-            raw(leg, "frozen"), leg.number("version"), leg.text("event_type").hashCode(),
-            leg.text("ref_id").hashCode(), leg.number("counterparty_user_id"), leg.text("note").hashCode());
-        final LegFacts.Match match = model.ledger().legs().mark(eventSeq, leg.number("leg"), digest, LegFacts.KAFKA);
-        if (LegFacts.Match.AGAIN == match)
-        {
-            legRepeats++;
-        }
-        balances.require(LegFacts.Match.FOUND == match,
-            () -> "event " + eventSeq + " leg " + leg.number("leg") + " " + match);
-        balances.require(LegFacts.partition(leg.number("user_id")) == partition,
-            () -> "event " + eventSeq + " leg " + leg.number("leg") + " is in partition " + partition);
-        for (final String name : List.of("delta_avail", "delta_frozen", "avail", "frozen"))
-        {
-            balances.require(sameAmount(leg, name), () -> "event " + eventSeq + " leg " + leg.number("leg") + " " +
-                name + " is " + leg.text(name) + " and " + leg.text(name + "_raw"));
-        }
-    }
-
-    private boolean sameAmount(final Fields leg, final String name)
-    {
-        final int scale = model.assetScale(leg.number("asset_id"));
-        return scale >= 0 && BigDecimal.valueOf(raw(leg, name), scale).toPlainString().equals(leg.text(name));
-    }
-
-    private static long raw(final Fields leg, final String name)
-    {
-        try
-        {
-            return Long.parseLong(leg.text(name + "_raw"));
-        }
-        catch (final NumberFormatException ex)
-        {
-            return Fields.MISSING;
+            record.fail("value", "is no lease");
         }
     }
 
     /**
      * After the last record.
      *
-     * @return the checks.
+     * @return one check for each topic.
      */
     public List<Check> finish()
     {
-        outputs.require(expectedSeq == lastSeq + 1,
-            () -> "ends at event " + (expectedSeq - 1) + ", the stream at " + lastSeq);
-        missing += lastSeq + 1 - expectedSeq;
-        outputs.note(repeats + " repeats" + (0 == missing ? "" : ", " + missing + " missing"));
-        retained.requireAll(model.ledger().legs(), balances);
-        balances.note(legRepeats + " repeats, " + retained.scope());
-        return List.of(outputs, balances);
+        final List<Check> checks = new ArrayList<>(absentTopics);
+        checks.addAll(List.of(outputs.finish(), reference.finish(), balances.finish()));
+        checks.addAll(operations.finish());
+        checks.add(writer);
+        return checks;
     }
 
-    /**
-     * @return highest event sequence seen.
-     */
-    public long newestSeq()
+    long newestSeq()
     {
-        return newestSeq;
+        return LongStream.of(outputs.newestSeq(), reference.newestSeq(), balances.newestSeq(), operations.newestSeq())
+            .max().orElseThrow();
     }
 }

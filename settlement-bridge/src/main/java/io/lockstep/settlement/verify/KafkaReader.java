@@ -1,56 +1,74 @@
 package io.lockstep.settlement.verify;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.KafkaTopics;
-import io.lockstep.settlement.kafka.RecordHeaders;
+import org.agrona.CloseHelper;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 
-/**
- * Reads whole topics. Single-threaded.
- */
-public final class KafkaReader implements AutoCloseable
+/** Scans whole topics, and retries a request that fails. Single-threaded. */
+public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
 {
+    private static final String OPERATIONS_GROUP = "lockstep-balance-operations";
     private static final Duration POLL = Duration.ofMillis(100);
-    private static final long READ_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int TIMEOUT_MS = 15_000;
+    private static final int FETCH_WAIT_MS = 20;
+    /** Three attempts outlast the 60 s after which a broker aborts the open transaction of a dead bridge. */
+    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final SettlementConfiguration configuration;
+    private final ReadRetrier retrier;
+    private final Admin admin;
+    /** Sees the topics as a reader with Kafka's defaults does. */
     private final KafkaConsumer<byte[], byte[]> consumer;
-    private final JsonFactory json = new JsonFactory();
+    /** For the operations and their answers, which are written in transactions. */
+    private final KafkaConsumer<byte[], byte[]> committedConsumer;
+    private final Duration timeout;
 
     /**
      * @param configuration of the store.
      */
     public KafkaReader(final SettlementConfiguration configuration)
     {
-        this.configuration = configuration;
-        this.consumer = new KafkaConsumer<>(KafkaClients.settings(configuration,
+        this(configuration, TIMEOUT_MS);
+    }
+
+    KafkaReader(final SettlementConfiguration configuration, final int timeoutMs)
+    {
+        timeout = Duration.ofMillis(timeoutMs);
+        retrier = new ReadRetrier(configuration.verifyWaitMs());
+        admin = retrier.call("connect", () -> Admin.create(KafkaClients.settings(configuration)));
+        consumer = retrier.call("connect", () -> consumer(configuration, "read_uncommitted"));
+        committedConsumer = retrier.call("connect", () -> consumer(configuration, "read_committed"));
+    }
+
+    private static KafkaConsumer<byte[], byte[]> consumer(
+        final SettlementConfiguration configuration, final String isolation)
+    {
+        return new KafkaConsumer<>(KafkaClients.settings(configuration,
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
+            ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation,
             // Kafka may delete old records while they are read; the others must still be read.
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
-            ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 15_000,
-            ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class,
-            ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class));
+            // The pending fetch at the end of one topic delays the first of the next.
+            ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS),
+            new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     /**
@@ -60,83 +78,101 @@ public final class KafkaReader implements AutoCloseable
      */
     public void awaitEvent(final long eventSeq)
     {
-        final TopicPartition outputs = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(configuration.verifyWaitMs());
-        // Offsets are dense, and repeats only make the topic longer: enough records is a lower bound good enough to
-        // wait.
-        while (consumer.endOffsets(List.of(outputs)).get(outputs) < eventSeq && System.nanoTime() - deadlineNs < 0)
-        {
-            LockSupport.parkNanos(RETRY_NS);
-        }
+        // Offsets are dense, and the other topics are written before this one.
+        retrier.await(() ->
+            endOffsets(KafkaTopics.ENGINE_OUTPUTS).values().stream().anyMatch((end) -> end >= eventSeq));
     }
 
     /**
-     * Read all.
+     * Read all topics.
      *
-     * @param check told of each record.
-     * @throws Exception when it cannot be read.
+     * @param check that gets each record.
      */
-    public void read(final KafkaCheck check) throws Exception
+    public void read(final KafkaCheck check)
     {
-        read(KafkaTopics.ENGINE_OUTPUTS, 1,
-            (record) -> check.onOutput(RecordHeaders.get(record, RecordHeaders.EVENT_SEQ), record.value()));
-        consumer.beginningOffsets(partitions(KafkaTopics.BALANCE_EVENTS, KafkaTopics.BALANCE_PARTITIONS)).forEach(
-            (partition, beginOffset) -> check.onBalancePartition(partition.partition(), beginOffset));
-        read(KafkaTopics.BALANCE_EVENTS, KafkaTopics.BALANCE_PARTITIONS, (record) ->
-            check.onBalanceEvent(record.partition(), record.offset(), parse(record.value())::get));
+        check.read(this);
     }
 
-    private static List<TopicPartition> partitions(final String topic, final int count)
+    private List<TopicPartition> partitions(final String topic)
     {
-        return IntStream.range(0, count).mapToObj((partition) -> new TopicPartition(topic, partition)).toList();
+        return consumer.partitionsFor(topic, timeout).stream()
+            .map((partition) -> new TopicPartition(topic, partition.partition())).toList();
     }
 
-    private void read(
-        final String topic, final int partitions, final Consumer<ConsumerRecord<byte[], byte[]>> target)
-        throws TimeoutException
+    /** High watermarks: a scan waits for the transactions that are open below them. */
+    private Map<TopicPartition, Long> endOffsets(final String topic)
     {
-        final List<TopicPartition> all = partitions(topic, partitions);
-        consumer.assign(all);
-        consumer.seekToBeginning(all);
-        final Map<TopicPartition, Long> ends = consumer.endOffsets(all);
-        final long deadlineNs = System.nanoTime() + READ_TIMEOUT_NS;
-        while (all.stream().anyMatch((partition) -> consumer.position(partition) < ends.get(partition)))
-        {
-            consumer.poll(POLL).forEach(target);
-            if (System.nanoTime() - deadlineNs > 0)
+        return retrier.call("find the end of " + topic, () -> consumer.endOffsets(partitions(topic), timeout));
+    }
+
+    @Override
+    public Map<Integer, Long> beginOffsets(final String topic)
+    {
+        return retrier.call("find the start of " + topic, () -> consumer.beginningOffsets(partitions(topic), timeout))
+            .entrySet().stream().collect(Collectors.toMap((begin) -> begin.getKey().partition(), Map.Entry::getValue));
+    }
+
+    @Override
+    public Map<Integer, Long> answeredOffsets()
+    {
+        final Map<Integer, Long> offsets = new HashMap<>();
+        retrier.call("read the offsets of group " + OPERATIONS_GROUP, () ->
+            admin.listConsumerGroupOffsets(OPERATIONS_GROUP).partitionsToOffsetAndMetadata()
+            .get(timeout.toMillis(), TimeUnit.MILLISECONDS)).forEach((partition, committed) ->
             {
-                throw new TimeoutException(topic + " cannot be read to its end");
+                if (null != committed && KafkaTopics.BALANCE_OPERATIONS.equals(partition.topic()))
+                {
+                    offsets.put(partition.partition(), committed.offset());
+                }
+            });
+        return offsets;
+    }
+
+    @Override
+    public void scan(final String topic, final Consumer<ConsumerRecord<byte[], byte[]>> target)
+    {
+        final boolean isOperations = KafkaTopics.BALANCE_OPERATIONS.equals(topic);
+        final KafkaConsumer<byte[], byte[]> reader =
+            isOperations || KafkaTopics.BALANCE_RESULTS.equals(topic) ? committedConsumer : consumer;
+        // The open transaction of an outside producer may last long, and the bridge has not read it either.
+        final Map<TopicPartition, Long> ends = isOperations ?
+            retrier.call("find the end of " + topic, () -> reader.endOffsets(partitions(topic), timeout)) :
+            endOffsets(topic);
+        reader.assign(ends.keySet());
+        reader.seekToBeginning(ends.keySet());
+
+        ConsumerRecords<byte[], byte[]> records;
+        while (null != (records = retrier.call("read " + topic, () -> next(reader, ends))))
+        {
+            records.forEach(target);
+        }
+    }
+
+    /** Null when all partitions are read to their ends. */
+    private ConsumerRecords<byte[], byte[]> next(
+        final KafkaConsumer<byte[], byte[]> reader, final Map<TopicPartition, Long> ends) throws TimeoutException
+    {
+        final long startNs = System.nanoTime();
+        while (ends.entrySet().stream().anyMatch((end) -> reader.position(end.getKey(), timeout) < end.getValue()))
+        {
+            final ConsumerRecords<byte[], byte[]> records = reader.poll(POLL);
+            if (!records.isEmpty())
+            {
+                return records;
+            }
+            if (System.nanoTime() - startNs > STALL_NS)
+            {
+                throw new TimeoutException("no record for " + TimeUnit.NANOSECONDS.toSeconds(STALL_NS) + " s");
             }
         }
-    }
-
-    private Map<String, Object> parse(final byte[] value)
-    {
-        final Map<String, Object> fields = new HashMap<>();
-        try (JsonParser parser = json.createParser(value))
-        {
-            for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
-            {
-                if (JsonToken.VALUE_NUMBER_INT == token)
-                {
-                    fields.put(parser.currentName(), parser.getLongValue());
-                }
-                else if (JsonToken.VALUE_STRING == token)
-                {
-                    fields.put(parser.currentName(), parser.getText());
-                }
-            }
-        }
-        catch (final IOException ex)
-        {
-            fields.clear();
-        }
-        return fields;
+        return null;
     }
 
     @Override
     public void close()
     {
-        consumer.close();
+        CloseHelper.quietCloseAll(() -> admin.close(Duration.ZERO),
+            () -> consumer.close(CloseOptions.timeout(Duration.ZERO)),
+            () -> committedConsumer.close(CloseOptions.timeout(Duration.ZERO)));
     }
 }

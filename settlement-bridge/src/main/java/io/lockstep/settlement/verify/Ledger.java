@@ -1,6 +1,7 @@
 package io.lockstep.settlement.verify;
 
 import io.lockstep.sbe.common.BalanceLegDecoder;
+import io.lockstep.settlement.cql.Table;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class Ledger
     private final Map<Key, long[]> reserved = new HashMap<>();
     private final Map<Integer, Totals> totals = new HashMap<>();
     private final List<Key> touched = new ArrayList<>();
-    private final LegFacts legs = new LegFacts();
+    private final ExpectedTables tables;
     private long eventSeq;
 
     /**
@@ -43,6 +44,11 @@ final class Ledger
         private BigInteger held = BigInteger.ZERO;
         private BigInteger external = BigInteger.ZERO;
         private BigInteger transit = BigInteger.ZERO;
+    }
+
+    Ledger(final ExpectedTables tables)
+    {
+        this.tables = tables;
     }
 
     void begin(final long nextEventSeq)
@@ -139,8 +145,14 @@ final class Ledger
         balance[1] = held;
         balance[2] = version;
         touched.add(key);
-        legs.add(eventSeq, leg, accountId, LegFacts.digest(eventSeq, leg, accountId, assetId, availableDelta, heldDelta,
-            available, held, version, type.hashCode(), refId.hashCode(), counterpartyAccountId, note.hashCode()));
+        final ExpectedRow row =
+            tables.row(Table.BALANCE_LEDGER, accountId, assetId, version / ExpectedTables.BUCKET_SIZE, version)
+            .set("event_seq", eventSeq).set("leg", leg).set("created_at", tables.timeMs())
+            .set("event_type", type).set("ref_id", refId)
+            .set("delta_avail", availableDelta).set("delta_frozen", heldDelta)
+            .set("avail", available).set("frozen", held)
+            .set("counterparty_user_id", counterpartyAccountId).set("note", note.isEmpty() ? null : note);
+        tables.updated(Table.BALANCES, accountId, assetId).copy(row, "avail", "frozen", "version");
     }
 
     private Totals totals(final int assetId)
@@ -157,16 +169,6 @@ final class Ledger
     {
         final long[] balance = balances.get(new Key(accountId, assetId));
         return null == balance ? 0 : balance[0];
-    }
-
-    Map<Key, long[]> current()
-    {
-        return balances;
-    }
-
-    LegFacts legs()
-    {
-        return legs;
     }
 
     Check conservation()

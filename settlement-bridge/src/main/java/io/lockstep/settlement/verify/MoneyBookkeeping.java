@@ -125,7 +125,7 @@ final class MoneyBookkeeping
         return withdrawal.assetId == change.assetId() && withdrawal.amount == -change.heldDelta();
     }
 
-    private static String word(final BalanceReason reason)
+    static String word(final BalanceReason reason)
     {
         return switch (reason)
         {

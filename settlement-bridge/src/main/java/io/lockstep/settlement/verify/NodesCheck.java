@@ -216,6 +216,12 @@ final class NodesCheck
         return seen[0];
     }
 
+    /** Why no node could be read. */
+    String failures()
+    {
+        return agree.reasons();
+    }
+
     private static String names(final Set<Integer> ids)
     {
         return (1 == ids.size() ? "node " : "nodes ") +

@@ -13,9 +13,11 @@ import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.math.BigInteger;
@@ -32,7 +34,8 @@ final class OrderBookkeeping
     private final Check fills = new Check("fills within orders");
     private final Check holds = new Check("holds");
     private final Check triggers = new Check("triggers");
-    private final OrderReports reports = new OrderReports();
+    private final Check sequences = new Check("account sequences");
+    private final Long2LongHashMap accountSeqs = new Long2LongHashMap(0);
     private final Long2ObjectHashMap<OrderState> orders = new Long2ObjectHashMap<>();
     private long listId;
     private int listOrderCount;
@@ -48,7 +51,6 @@ final class OrderBookkeeping
     void beginRange()
     {
         orders.values().removeIf((order) -> !order.isWorking() && !order.isWaiting());
-        reports.beginRange();
     }
 
     /** Its orders have the ids from here on. */
@@ -79,7 +81,7 @@ final class OrderBookkeeping
         state.sharesWith = sharesWith(orderId);
         fills.require(ContingencyType.OCO != listType && null == orders.put(orderId, state),
             () -> "order " + orderId + " is pending without a working order, or was accepted before");
-        report(event, orderId, state, order.accountSeq(), state.price);
+        report(event, state, order.accountSeq());
     }
 
     /** A pending order has its turn. */
@@ -152,7 +154,7 @@ final class OrderBookkeeping
             ledger.leg(0, state.accountId, state.holdAssetId, -amount, amount, order.balance(), "lock",
                 Long.toString(orderId));
         }
-        report(event, orderId, state, order.accountSeq(), state.price);
+        report(event, state, order.accountSeq());
     }
 
     private void add(final long orderId, final OrderState state)
@@ -233,8 +235,7 @@ final class OrderBookkeeping
             () -> "order " + orderId + ", " + state.status + " for " + state.stopPrice + ", was triggered at " +
             lastPrice + (null == instrument ? "" : ", the last trade was at " + instrument.lastPrice));
         state.status = OrderStatus.NEW;
-        reports.next(event.header().eventSeq(), new OrderReports.Report(state.accountId, order.accountSeq(),
-            orderId, state.status, null, 0, 0, Fields.MISSING, Fields.MISSING));
+        report(event, state, order.accountSeq());
     }
 
     void reduced(final EventView event, final OrderReducedDecoder order)
@@ -260,9 +261,7 @@ final class OrderBookkeeping
             ledger.leg(0, state.accountId, state.holdAssetId, order.releasedAmount(), -order.releasedAmount(),
                 order.balance(), "unlock", Long.toString(orderId));
         }
-        reports.next(event.header().eventSeq(), new OrderReports.Report(state.accountId, order.accountSeq(),
-            orderId, state.status, order.closeReason(), state.cumQuantity, Fields.MISSING, state.leavesQuantity,
-            Fields.MISSING));
+        report(event, state, order.accountSeq());
     }
 
     /** What an order with a limit price gives back, or pays and gives back, for a part of its quantity. */
@@ -275,6 +274,14 @@ final class OrderBookkeeping
             holds.require(isEqual(expected, amount), () -> "order " + orderId + " lets go of " + amount + " for " +
                 quantity + " instead of " + expected);
         }
+    }
+
+    void renamed(final OrderRenamedDecoder order)
+    {
+        final OrderState state = orders.get(order.orderId());
+        fills.require(null != state && state.isWorking() && state.accountId == order.accountId() &&
+            state.instrumentId == order.instrumentId(),
+            () -> "order " + order.orderId() + " was renamed, but is no open order of account " + order.accountId());
     }
 
     void moved(final EventView event, final OrderMovedDecoder order)
@@ -302,8 +309,7 @@ final class OrderBookkeeping
             ledger.leg(0, state.accountId, state.holdAssetId, -added, added, order.balance(), "relock",
                 Long.toString(orderId));
         }
-        reports.next(event.header().eventSeq(), new OrderReports.Report(state.accountId, order.accountSeq(),
-            orderId, null, null, Fields.MISSING, Fields.MISSING, Fields.MISSING, price));
+        report(event, state, order.accountSeq());
     }
 
     void replaced(final EventView event, final OrderReplacedDecoder order)
@@ -331,10 +337,7 @@ final class OrderBookkeeping
         final long amount = order.holdAmount() - order.releasedAmount();
         ledger.leg(0, state.accountId, state.holdAssetId, -amount, amount, order.balance(), "relock",
             Long.toString(order.orderId()));
-        report(event, order.orderId(), state, order.accountSeq(), state.price);
-        reports.also(event.header().eventSeq(), new OrderReports.Report(old.accountId, order.accountSeq(),
-            oldOrderId, old.status, old.reason, Fields.MISSING, Fields.MISSING, old.leavesQuantity,
-            order.replacedPrice()));
+        report(event, state, order.accountSeq());
     }
 
     void closed(final EventView event, final OrderClosedDecoder order)
@@ -361,7 +364,7 @@ final class OrderBookkeeping
         state.status = order.orderStatus();
         state.reason = order.closeReason();
         state.leavesQuantity = order.leavesQuantity();
-        report(event, orderId, state, order.accountSeq(), Fields.MISSING);
+        report(event, state, order.accountSeq());
     }
 
     private void requireAllReleased(final long orderId, final OrderState state)
@@ -424,7 +427,7 @@ final class OrderBookkeeping
         state.status = 0 == after[2] ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED;
         checkRelease(orderId, state, trade.quantity(), paid);
         release(state, paid);
-        reports.nextNumber(event.header().eventSeq(), state.accountId, accountSeq);
+        report(event, state, accountSeq);
     }
 
     private void release(final OrderState state, final long amount)
@@ -433,11 +436,18 @@ final class OrderBookkeeping
         ledger.reserve(state.accountId, state.holdAssetId, -amount);
     }
 
-    private void report(
-        final EventView event, final long orderId, final OrderState state, final long accountSeq, final long price)
+    /** An account's reports are numbered without a gap. */
+    private void report(final EventView event, final OrderState state, final long accountSeq)
     {
-        reports.next(event.header().eventSeq(), new OrderReports.Report(state.accountId, accountSeq, orderId,
-            state.status, state.reason, state.cumQuantity, state.cumQuoteAmount, state.leavesQuantity, price));
+        final long before = accountSeqs.get(state.accountId);
+        sequences.require(accountSeq == before + 1, () -> "event " + event.header().eventSeq() + " account " +
+            state.accountId + " has report " + accountSeq + " after " + before);
+        accountSeqs.put(state.accountId, accountSeq);
+    }
+
+    long accountSeq(final long accountId)
+    {
+        return accountSeqs.get(accountId);
     }
 
     Long2ObjectHashMap<OrderState> orders()
@@ -445,9 +455,9 @@ final class OrderBookkeeping
         return orders;
     }
 
-    OrderReports reports()
+    Check sequences()
     {
-        return reports;
+        return sequences;
     }
 
     Check fills()

@@ -26,6 +26,7 @@ final class ReferenceBook
 
     private final Check changes = new Check("reference data");
     private final Map<Integer, Integer> assetScales = new HashMap<>();
+    private final Map<Integer, String> assetCodes = new HashMap<>();
     private final Map<Integer, InstrumentState> instruments = new HashMap<>();
     private final Long2ObjectHashMap<AccountState> accounts = new Long2ObjectHashMap<>();
     private final Map<Long, int[]> fees = new HashMap<>();
@@ -63,6 +64,7 @@ final class ReferenceBook
     void asset(final AssetCreatedDecoder asset)
     {
         final int assetId = asset.assetId();
+        assetCodes.put(assetId, asset.code());
         changes.require(null == assetScales.put(assetId, asset.scale()),
             () -> "asset " + assetId + " was created twice");
     }
@@ -216,64 +218,9 @@ final class ReferenceBook
         return assetScales.getOrDefault((int)assetId, -1);
     }
 
-    /**
-     * @param row   of accounts.
-     * @param check to report to.
-     */
-    void accountRow(final Fields row, final Check check)
+    String assetCode(final long assetId)
     {
-        final long accountId = row.number("user_id");
-        final AccountState state = accounts.get(accountId);
-        check.require(null != state && state.feeGroupId == row.number("fee_group_id") &&
-            state.status.name().equals(row.text("status")),
-            () -> "account " + accountId + " is " + row.text("status") + " in group " + row.number("fee_group_id") +
-            (null == state ? ", unknown" : ", computed " + state.status + " in group " + state.feeGroupId));
-    }
-
-    /**
-     * @param row   of instruments.
-     * @param check to report to.
-     */
-    void instrumentRow(final Fields row, final Check check)
-    {
-        final long instrumentId = row.number("instrument_id");
-        final InstrumentState state = instruments.get((int)instrumentId);
-        check.require(null != state && state.status.name().equals(row.text("status")) &&
-            state.baseAssetId == row.number("base_asset_id") && state.quoteAssetId == row.number("quote_asset_id") &&
-            state.priceScale == row.number("price_scale") && state.quantityScale == row.number("quantity_scale") &&
-            state.makerFeePpm == row.number("maker_fee_ppm") && state.takerFeePpm == row.number("taker_fee_ppm"),
-            () -> "instrument " + instrumentId + " is " + row.text("status") + " with fees " +
-            row.number("maker_fee_ppm") + "/" + row.number("taker_fee_ppm") + (null == state ? ", unknown" :
-            ", computed " + state.status + " with " + state.makerFeePpm + "/" + state.takerFeePpm));
-    }
-
-    /**
-     * @param row   of fees.
-     * @param check to report to.
-     */
-    void feesRow(final Fields row, final Check check)
-    {
-        final int[] rates = fees.get(feeKey(row.number("fee_group_id"), row.number("instrument_id")));
-        check.require(null != rates && rates[0] == row.number("maker_fee_ppm") &&
-            rates[1] == row.number("taker_fee_ppm"),
-            () -> "group " + row.number("fee_group_id") + " in instrument " + row.number("instrument_id") + " pays " +
-            row.number("maker_fee_ppm") + "/" + row.number("taker_fee_ppm") +
-            (null == rates ? ", unknown" : ", computed " + rates[0] + "/" + rates[1]));
-    }
-
-    int accountCount()
-    {
-        return accounts.size();
-    }
-
-    int instrumentCount()
-    {
-        return instruments.size();
-    }
-
-    int feesCount()
-    {
-        return fees.size();
+        return assetCodes.get((int)assetId);
     }
 
     Check changes()

@@ -1,36 +1,42 @@
 package io.lockstep.settlement.verify;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.cql.PagedRows;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Reads whole tables. Single-threaded.
- */
+/** Scans whole tables. A page that fails is retried with fewer rows. Single-threaded. */
 public final class StoreReader implements AutoCloseable
 {
     private static final int PAGE_SIZE = 1_000;
+    private static final int MIN_PAGE_SIZE = 50;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final SettlementConfiguration configuration;
+    private final String keyspace;
+    private final ReadRetrier retrier;
     private final CqlSession session;
+    private int pageSize = PAGE_SIZE;
 
     /**
      * @param configuration of the store.
      */
     public StoreReader(final SettlementConfiguration configuration)
     {
-        this.configuration = configuration;
-        this.session = CqlSessions.open(configuration);
+        keyspace = configuration.cqlKeyspace();
+        retrier = new ReadRetrier(configuration.verifyWaitMs());
+        session = retrier.call("connect", () -> CqlSessions.open(configuration));
     }
 
     /**
@@ -40,47 +46,65 @@ public final class StoreReader implements AutoCloseable
      */
     public void awaitEvent(final long eventSeq)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(configuration.verifyWaitMs());
-        while (CqlSink.position(session, configuration.cqlKeyspace()).eventSeq() < eventSeq &&
-            System.nanoTime() - deadlineNs < 0)
+        retrier.await(() ->
         {
-            LockSupport.parkNanos(RETRY_NS);
-        }
+            final Map<String, Long> progress = new HashMap<>();
+            scan(ControlTablesCheck.PROGRESS, (row) -> progress.put(row.text("id"), row.number("event_seq")));
+            return progress.getOrDefault(CqlSink.MAIN, 0L) >= eventSeq;
+        });
     }
 
     /**
-     * Read all.
+     * Read all tables.
      *
-     * @param check told of each record.
+     * @param check that gets each row.
      */
     public void read(final StoreCheck check)
     {
-        // The progress first: what it promises must be there when the tables are read.
-        read("settlement_progress", check::onProgress);
-        read("accounts", check::onAccount);
-        read("instruments", check::onInstrument);
-        read("fees", check::onFees);
-        read("settled_trades", check::onSettledTrade);
-        read("history_progress", check::onHistoryProgress);
-        read("market_trades", check::onMarketTrade);
-        read("user_trades", check::onUserTrade);
-        read("balance_ledger", check::onLedger);
-        read("balances", check::onBalance);
-        read("order_history", check::onHistory);
-        read("orders", check::onOrder);
-        read("candles", check.sums()::onCandle);
-        read("trade_days", check.sums()::onTradeDay);
-        read("account_statistics", check.sums()::onAccountStatistics);
-        read("deposits_and_withdrawals", check.sums()::onMovement);
+        check.read(this::scan);
     }
 
-    private void read(final String table, final Consumer<Fields> target)
+    /** Only the paging state marks the end: ScyllaDB sends empty pages before it. */
+    boolean scan(final String table, final Consumer<Fields> target)
     {
-        for (final Row row : session.execute(SimpleStatement.newInstance(
-            "SELECT * FROM " + configuration.cqlKeyspace() + "." + table)
-            .setPageSize(PAGE_SIZE).setTimeout(TIMEOUT).setIdempotent(true)))
+        ByteBuffer pagingState = null;
+        do
         {
-            target.accept((column) -> row.getObject(column));
+            final ByteBuffer from = pagingState;
+            final AsyncResultSet page = retrier.call("read table " + table, () -> page(table, from));
+            if (null == page)
+            {
+                return false;
+            }
+            for (final Row row : page.currentPage())
+            {
+                target.accept((column) -> row.getColumnDefinitions().contains(column) ? row.getObject(column) : null);
+            }
+            pagingState = page.getExecutionInfo().getPagingState();
+        }
+        while (null != pagingState);
+        return true;
+    }
+
+    /** Null when the table or its keyspace does not exist. */
+    private AsyncResultSet page(final String table, final ByteBuffer pagingState)
+    {
+        try
+        {
+            final AsyncResultSet page = PagedRows.await(session.executeAsync(
+                SimpleStatement.newInstance("SELECT * FROM " + keyspace + "." + table).setPagingState(pagingState)
+                .setPageSize(pageSize).setTimeout(TIMEOUT).setIdempotent(true)));
+            pageSize = Math.min(PAGE_SIZE, pageSize + MIN_PAGE_SIZE);
+            return page;
+        }
+        catch (final DriverException ex)
+        {
+            if (ex instanceof InvalidQueryException && null == pagingState)
+            {
+                return null;
+            }
+            pageSize = Math.max(MIN_PAGE_SIZE, pageSize / 2);
+            throw ex;
         }
     }
 

@@ -21,6 +21,7 @@ public final class StreamCheck
     private final Check chain;
     private final EventView view = new EventView();
     private final LongArrayList hashes = new LongArrayList();
+    private final LongArrayList positions = new LongArrayList();
     private long sizeBefore;
     private long hashBefore;
     private long position;
@@ -67,6 +68,7 @@ public final class StreamCheck
         final long actualHash = hash;
         chain.require(actualHash == expectedHash, () -> "event " + eventSeq + " does not follow from the one before");
         hashes.addLong(actualHash);
+        positions.addLong(position);
     }
 
     /** Begin the next range after the last event; what is older is forgotten. */
@@ -75,6 +77,7 @@ public final class StreamCheck
         sizeBefore = size();
         hashBefore = hash;
         hashes.clear();
+        positions.clear();
     }
 
     /**
@@ -101,6 +104,17 @@ public final class StreamCheck
     {
         return eventSeq == sizeBefore ? 0 == sizeBefore ? chainId : hashBefore :
             hashes.getLong((int)(eventSeq - sizeBefore - 1));
+    }
+
+    boolean isInRange(final long eventSeq)
+    {
+        return eventSeq >= firstSeq() && eventSeq <= size();
+    }
+
+    /** The position after an event of the range. */
+    long position(final long eventSeq)
+    {
+        return positions.getLong((int)(eventSeq - firstSeq()));
     }
 
     /**

@@ -14,32 +14,32 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The verifier's process: prints one line per check, exits with 0 when all hold and 1 when one does not (2 for a bad
- * command line or configuration, or too little memory). Reads only.
+ * The verifier's process. It prints one line per check and only reads. The exit code is 0 when all checks hold, 1 on a
+ * difference, and 2 when it could not compare everything.
  */
 public final class Verify
 {
     private static final long NODE_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final int EXIT_BROKEN = 1;
     private static final String LOG_CONFIGURATION = "logback.configurationFile";
 
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final VerifyCommandLine commandLine;
-    private final SettlementConfiguration configuration;
     private final NodesCheck nodes;
     private final VerifyResult result = new VerifyResult();
+    private final StoreVerifier stores;
     private final long startedMs = System.currentTimeMillis();
     private final Map<String, Long> stageMs = new LinkedHashMap<>();
     private long stageStartedMs = startedMs;
     private long toldNs = System.nanoTime();
     private long firstSeq;
-    private long newestSeq;
+    private Boolean hasLaterEvents;
 
     private Verify(final VerifyCommandLine commandLine, final String aeronDir)
     {
         this.commandLine = commandLine;
-        configuration = commandLine.configuration();
+        final SettlementConfiguration configuration = commandLine.configuration();
+        stores = new StoreVerifier(configuration, result);
         nodes = new NodesCheck(Arrays.stream(configuration.clusterArchives().split(","))
             .map((archive) -> new ArchivedNode(
                 archive.strip(), configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir)).toList(),
@@ -72,20 +72,20 @@ public final class Verify
         final VerifyCommandLine commandLine = VerifyCommandLine.read(args);
         // Not the bridge's own driver: it may stop at any time.
         final String aeronDir = commandLine.configuration().aeronDir() + "-verify-" + ProcessHandle.current().pid();
-        int exitCode = EXIT_BROKEN;
-        final MediaDriver driver = BridgeDriver.launchUnlessRunning(aeronDir);
+        int exitCode = VerifyResult.EXIT_INCOMPLETE;
+        MediaDriver driver = null;
         try
         {
+            driver = BridgeDriver.launchUnlessRunning(aeronDir);
             final Verify verify = new Verify(commandLine, aeronDir);
             verify.run();
-            exitCode = verify.report() ? 0 : EXIT_BROKEN;
+            exitCode = verify.report();
         }
         catch (final ConfigurationException ex)
         {
             System.err.println("verify: " + ex.getMessage());
-            exitCode = VerifyCommandLine.EXIT_USAGE;
         }
-        catch (final Exception ex)
+        catch (final Exception | OutOfMemoryError ex)
         {
             System.out.println("FAIL  verify: " + ex);
         }
@@ -96,19 +96,19 @@ public final class Verify
         System.exit(exitCode);
     }
 
-    private boolean report() throws IOException
+    private int report() throws IOException
     {
-        result.checks().forEach((check) -> System.out.println(check.line()));
+        result.lines().forEach(System.out::println);
         final long tookMs = System.currentTimeMillis() - startedMs;
         System.out.println((result.isOk() ? "ok    " : "FAIL  ") + "all: " + result.checks().size() + " checks, " +
             nodes.model().events() + " events" + (firstSeq > 1 ? ", stores from event " + firstSeq + " on" : "") +
             ", " + tookMs + " ms (" + stageMs.toString().replace("=", " ").replaceAll("[{}]", "") + ")" +
-            nodes.notChecked());
+            nodes.notChecked() + result.notCompared());
         if (null != commandLine.metricsFile())
         {
             result.write(commandLine.metricsFile(), firstSeq, nodes.model().events(), tookMs);
         }
-        return result.isOk();
+        return result.exitCode();
     }
 
     private static void beginStage(final String what)
@@ -131,22 +131,35 @@ public final class Verify
             beginStage("the events of every node");
             hasMore = nodes.next();
             endStage("nodes");
+            final StreamCheck truth = nodes.truth();
+            if (null == truth)
+            {
+                result.addUnreadable("nodes", nodes.failures());
+                return;
+            }
+
             result.add(nodes.checks());
             result.add(nodes.model().checks());
-            final StreamCheck truth = nodes.truth();
-            if (null != truth && truth.size() >= commandLine.firstSeq())
+            if (truth.size() >= commandLine.firstSeq())
             {
                 firstSeq = 0 == firstSeq ? truth.firstSeq() : firstSeq;
+                hasLaterEvents = hasMore ? Boolean.TRUE : null;
                 verifyStores(truth, nodes.model());
             }
         }
-        if (firstSeq > 0)
+
+        if (0 == firstSeq)
         {
-            verifyNoPhantom();
+            result.addUnreadable(
+                "stores", "--from-event: the nodes have recorded events up to " + nodes.truth().size() + " only");
         }
-        else if (null != nodes.truth())
+        else if (stores.newestSeq() > 0)
         {
-            failed("stores", "--from-event: the nodes have recorded events up to " + nodes.truth().size() + " only");
+            final Check phantoms = new Check("no event from nowhere");
+            final long recorded = recordedEvent(stores.newestSeq());
+            phantoms.require(stores.newestSeq() <= recorded,
+                () -> "a store holds event " + stores.newestSeq() + ", the cluster has recorded " + recorded);
+            result.add(List.of(phantoms));
         }
     }
 
@@ -154,59 +167,32 @@ public final class Verify
     {
         final String range = "events " + truth.firstSeq() + " to " + truth.size();
         beginStage(range + " in Kafka");
-        try (KafkaReader reader = new KafkaReader(configuration))
-        {
-            reader.awaitEvent(truth.size());
-            final KafkaCheck kafka = new KafkaCheck(truth, model);
-            reader.read(kafka);
-            result.add(kafka.finish());
-            newestSeq = Math.max(newestSeq, kafka.newestSeq());
-        }
-        catch (final Exception ex)
-        {
-            failed("kafka readable", ex.toString());
-        }
+        stores.verifyKafka(truth, model);
         endStage("kafka");
+
         beginStage(range + " in the database");
-        try (StoreReader reader = new StoreReader(configuration))
+        stores.verifyTables(truth, model, () ->
         {
-            reader.awaitEvent(truth.size());
-            final StoreCheck store = new StoreCheck(
-                truth, model, new KeptRecords(configuration, model, System.currentTimeMillis()));
-            reader.read(store);
-            result.add(store.finish());
-            newestSeq = Math.max(newestSeq, store.newestSeq());
-        }
-        catch (final Exception ex)
-        {
-            failed("cql readable", ex.toString());
-        }
+            if (null == hasLaterEvents)
+            {
+                hasLaterEvents = recordedEvent(truth.size() + 1) > truth.size();
+            }
+            return hasLaterEvents;
+        });
         endStage("cql");
     }
 
-    /**
-     * Nothing in a store may be newer than what the cluster has recorded.
-     */
-    private void verifyNoPhantom()
+    /** A node that fails now proves nothing against the store that named the event. */
+    private long recordedEvent(final long wanted)
     {
-        final Check phantoms = new Check("no event from nowhere");
         try
         {
-            final long recorded = nodes.recordedEvent(newestSeq);
-            phantoms.require(newestSeq <= recorded,
-                () -> "a store holds event " + newestSeq + ", the cluster has recorded " + recorded);
+            return nodes.recordedEvent(wanted);
         }
         catch (final Exception ex)
         {
-            phantoms.fail(ex.toString());
+            result.addUnreadable("nodes", ex.toString());
+            return wanted;
         }
-        result.add(List.of(phantoms));
-    }
-
-    private void failed(final String name, final String reason)
-    {
-        final Check check = new Check(name);
-        check.fail(reason);
-        result.add(List.of(check));
     }
 }

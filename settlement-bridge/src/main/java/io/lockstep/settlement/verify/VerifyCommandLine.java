@@ -49,7 +49,7 @@ record VerifyCommandLine(
             "Verify [OPTIONS]",
             """
             Compares the recorded events of all nodes, Kafka and the CQL store; exits 1 on a difference, and when a node
-            cannot be read or has not recorded as much as the others.
+            cannot be read or has not recorded as much as the others. Exits 2 when a store or all nodes cannot be read.
               --without-node ID[,ID...]   leave these nodes out, and say so
               --from-event N              ask the stores for events from this one on only
               --to-event N                read no further than this event

@@ -6,8 +6,10 @@ import io.lockstep.metrics.Scrape;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -16,6 +18,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class VerifyResult
 {
+    static final int EXIT_DIFFERENCE = 1;
+    /** Nothing differs, but not everything was compared. */
+    static final int EXIT_INCOMPLETE = 2;
+
     /** What a run tells Prometheus. */
     static final MetricList LIST = new MetricList();
 
@@ -31,6 +37,7 @@ final class VerifyResult
     private static final Metric DURATION = LIST.gauge("lockstep_verify_duration_seconds", "How long it took.");
 
     private final Map<String, Check> checks = new LinkedHashMap<>();
+    private final Map<String, String> unreadable = new LinkedHashMap<>();
 
     /** Checks of the same name count as one. */
     void add(final Collection<Check> more)
@@ -45,9 +52,42 @@ final class VerifyResult
         }
     }
 
+    void addUnreadable(final String source, final String reason)
+    {
+        unreadable.putIfAbsent(source, reason);
+    }
+
+    boolean isReadable(final String source)
+    {
+        return !unreadable.containsKey(source);
+    }
+
     boolean isOk()
     {
-        return !checks.isEmpty() && checks.values().stream().allMatch(Check::isOk);
+        return 0 == exitCode();
+    }
+
+    int exitCode()
+    {
+        if (!checks.values().stream().allMatch(Check::isOk))
+        {
+            return EXIT_DIFFERENCE;
+        }
+        return unreadable.isEmpty() && checks.values().stream().anyMatch((check) -> check.count() > 0) ?
+            0 : EXIT_INCOMPLETE;
+    }
+
+    List<String> lines()
+    {
+        final List<String> lines = new ArrayList<>(checks.values().stream().map(Check::line).toList());
+        unreadable.forEach((source, reason) -> lines.add("FAIL  " + source + " readable: " + reason));
+        return lines;
+    }
+
+    /** For the end of the summary line. */
+    String notCompared()
+    {
+        return unreadable.isEmpty() ? "" : ", NOT compared: " + String.join(", ", unreadable.keySet());
     }
 
     Collection<Check> checks()
@@ -67,7 +107,7 @@ final class VerifyResult
     {
         new Scrape(LIST)
             .add(OK, isOk())
-            .add(FAILED_CHECKS, checks.values().stream().filter((check) -> !check.isOk()).count())
+            .add(FAILED_CHECKS, unreadable.size() + checks.values().stream().filter((check) -> !check.isOk()).count())
             .add(FIRST_EVENT, firstSeq)
             .add(LAST_EVENT, lastSeq)
             .add(TIME, TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()))

@@ -5,7 +5,6 @@ import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.Bool;
-import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderType;
@@ -30,6 +29,8 @@ import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderMovedEncoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderReducedEncoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.OrderRenamedEncoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderReplacedEncoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
@@ -39,14 +40,10 @@ import io.lockstep.sbe.event.TradeEncoder;
 import io.lockstep.settlement.Attributions;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.WorkingOrders;
-import io.lockstep.settlement.cql.Row;
-import io.lockstep.settlement.cql.Table;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -419,80 +416,14 @@ class EventVerificationTest
     }
 
     @Test
-    void shouldFindRowsOfReferenceDataThatDiffer()
+    void shouldFindTheRenamingOfAnotherAccountsOrder()
     {
-        for (final Map.Entry<Table, String> each : Map.of(
-            Table.ACCOUNTS, "cql accounts", Table.INSTRUMENTS, "cql instruments", Table.FEES, "cql fees").entrySet())
-        {
-            final Table table = each.getKey();
-            for (final String column : Table.FEES == table ? List.of("maker_fee_ppm", "taker_fee_ppm") :
-                Table.ACCOUNTS == table ? List.of("fee_group_id", "status") :
-                List.of("status", "maker_fee_ppm", "taker_fee_ppm", "base_asset_id", "price_scale"))
-            {
-                final Row row = system.rows.get(table).get(0);
-                final Object before = row.get(column);
-                system.rows.get(table).get(0).values()[table.indexOf(column)] =
-                    before instanceof Integer number ? (Object)(number + 1) : "OTHER";
-                system.expectOnly(each.getValue());
-                row.values()[table.indexOf(column)] = before;
-            }
-            final Row lost = system.rows.get(table).remove(0);
-            system.expectOnly(each.getValue());
-            system.rows.get(table).add(lost);
-        }
-        system.expectOnly();
-    }
+        final long orderId = stream.order(ALICE, Side.BUY, 5_000_000, 10);
+        WorkingOrders.rename(stream, orderId, "other");
+        expect();
 
-    @Test
-    void shouldFindTheLostRowOfAReplacedOrder()
-    {
-        final List<Row> history = system.rows.get(Table.ORDER_HISTORY);
-        history.remove(system.row(Table.ORDER_HISTORY, "close_reason", CloseReason.REPLACED.name()));
-        system.expectOnly("cql order_history");
-    }
-
-    @Test
-    void shouldFindEveryKindOfChangedOrderReport()
-    {
-        for (final String type : List.of("ACCEPTED", "TRIGGERED", "REDUCED", "MOVED", "CLOSED"))
-        {
-            final Row row = system.row(Table.ORDER_HISTORY, "event_type", type);
-            final int status = Table.ORDER_HISTORY.indexOf("status");
-            final Object before = row.values()[status];
-            row.values()[status] = "PENDING_TRIGGER".equals(before) ? "NEW" : "PENDING_TRIGGER";
-            system.expectOnly("cql order_history");
-            row.values()[status] = before;
-        }
-    }
-
-    @Test
-    void shouldFindAnOrderWithAnotherQuantityOrRest()
-    {
-        for (final String column : List.of("quantity", "leaves_quantity"))
-        {
-            final long before = system.changed(Table.ORDERS, column);
-            system.change(Table.ORDERS, column, before + 1);
-            system.expectOnly("cql orders");
-            system.change(Table.ORDERS, column, before);
-        }
-    }
-
-    @Test
-    void shouldFindALegWithAnotherNoteOrCounterparty()
-    {
-        final Row adjustment = system.row(Table.BALANCE_LEDGER, "event_type", "adjustment");
-        final int note = Table.BALANCE_LEDGER.indexOf("note");
-        final Object before = adjustment.values()[note];
-        adjustment.values()[note] = "another";
-        system.expectOnly("cql balance_ledger");
-        adjustment.values()[note] = before;
-        final Row transfer = system.row(Table.BALANCE_LEDGER, "event_type", "transfer_in");
-        transfer.values()[Table.BALANCE_LEDGER.indexOf("counterparty_user_id")] = null;
-        system.expectOnly("cql balance_ledger");
-        system.use(stream.events());
-        final Map<String, Object> leg = system.legs.stream()
-            .filter((each) -> "transfer_out".equals(each.get("event_type"))).findFirst().orElseThrow();
-        leg.put("counterparty_user_id", 4711L);
-        system.expectOnly("kafka balance.events");
+        system.forge(system.find(OrderRenamedDecoder.TEMPLATE_ID),
+            (buffer) -> new OrderRenamedEncoder().wrap(buffer, BODY).accountId(BOB));
+        assertTrue(system.broken().contains("fills within orders"));
     }
 }

@@ -1,27 +1,23 @@
 package io.lockstep.settlement.verify;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.LedgerLegs;
+import io.lockstep.client.event.ReferenceData;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkPosition;
 import io.lockstep.settlement.TestConfiguration;
-import io.lockstep.settlement.cql.CqlSink;
-import io.lockstep.settlement.cql.Row;
-import io.lockstep.settlement.cql.RowMapper;
-import io.lockstep.settlement.cql.Table;
+import io.lockstep.settlement.kafka.BalanceEventJson;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 
-import java.math.BigDecimal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,23 +26,26 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two nodes, Kafka and a store that agree, for a test to break. */
 final class VerifiedSystem
 {
     static final int EVENTS = 1_000;
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     List<SettlementEvent> events;
     List<SettlementEvent> otherNode;
     List<SettlementEvent> outputs;
     List<Map<String, Object>> legs;
-    Map<Table, List<Row>> rows;
-    long marketTradesSinceSeq = 1;
+    MemoryTables tables;
     SettlementConfiguration configuration = TestConfiguration.with();
-    Map<String, Object> sumsProgress = Map.of("id", "sums", "since_seq", 1L);
+    long nowMs = System.currentTimeMillis();
+    /** The verifier stops after this many events, as if the others were recorded while it ran. */
+    int verifiedEvents;
     /** Balance events that Kafka has deleted, by partition. */
     private long[] expired;
+    private final List<String> findings = new ArrayList<>();
 
     void use(final List<SettlementEvent> stream)
     {
@@ -58,33 +57,22 @@ final class VerifiedSystem
         final EventView view = new EventView();
         stream.forEach((event) ->
             LedgerLegs.forEach(view.wrap(event.buffer(), 0), (leg) -> legs.add(json(leg))));
-        rows = new EnumMap<>(Table.class);
-        new RowMapper().map(stream).forEach(
-            (row) -> rows.computeIfAbsent(row.table(), (table) -> new ArrayList<>()).add(row));
-        rows.put(Table.SETTLEMENT_PROGRESS, new ArrayList<>(List.of(
-            RowMapper.progress(
-            CqlSink.MAIN, SinkPosition.after(stream.get(stream.size() - 1)), "nodes", Instant.EPOCH))));
+        tables = new MemoryTables(stream);
+        verifiedEvents = stream.size();
     }
 
     private static Map<String, Object> json(final LedgerLeg leg)
     {
-        final Map<String, Object> json = new HashMap<>(Map.of(
-            "event_seq", leg.eventSeq(), "leg", leg.leg(), "user_id", leg.accountId(), "asset_id", leg.assetId(),
-            "version", leg.version(), "delta_avail_raw", Long.toString(leg.availableDelta()),
-            "delta_frozen_raw", Long.toString(leg.heldDelta()), "avail_raw", Long.toString(leg.available()),
-            "frozen_raw", Long.toString(leg.held())));
-        json.put("event_type", leg.type().word());
-        json.put("ref_id", leg.refId());
-        if (LedgerLeg.NO_ACCOUNT != leg.counterpartyAccountId())
+        final String code = EventStreamFixture.BTC == leg.assetId() ? "BTC" : "USDT";
+        try
         {
-            json.put("counterparty_user_id", leg.counterpartyAccountId());
+            return JSON.readerForMapOf(Object.class)
+                .readValue(new BalanceEventJson().encode(leg, new ReferenceData.Asset(leg.assetId(), 8, code)));
         }
-        json.put("note", leg.note());
-        for (final String name : List.of("delta_avail", "delta_frozen", "avail", "frozen"))
+        catch (final IOException ex)
         {
-            json.put(name, new BigDecimal((String)json.get(name + "_raw")).movePointLeft(8).toPlainString());
+            throw new UncheckedIOException(ex);
         }
-        return json;
     }
 
     private static int partition(final Map<String, Object> leg)
@@ -122,9 +110,10 @@ final class VerifiedSystem
         final EventModel model = new EventModel();
         final EventView view = new EventView();
         int from = 0;
-        while (from < events.size())
+        final MemoryTopics topics = topics();
+        while (from < verifiedEvents)
         {
-            int to = Math.min(events.size(), from + rangeLength);
+            int to = Math.min(verifiedEvents, from + rangeLength);
             while (to < events.size() && 0 == view.wrap(events.get(to - 1).buffer(), 0).header().lastOfCommand())
             {
                 to++;
@@ -139,8 +128,13 @@ final class VerifiedSystem
             feed(other, otherNode, from, to == events.size() ? otherNode.size() : to);
             truth.compare(other, agree);
             events.subList(from, to).forEach((event) -> model.onEvent(event.buffer(), 0));
-            result.add(checkKafka(truth, model));
-            result.add(checkStore(truth, model));
+            final KafkaCheck kafka = new KafkaCheck(truth, model);
+            kafka.read(topics);
+            result.add(kafka.finish());
+            final StoreCheck store = new StoreCheck(
+                truth, model, new StoreScope(configuration, () -> nowMs), () -> truth.size() < events.size());
+            store.read(tables);
+            result.add(store.finish());
             from = to;
         }
         result.add(truth.checks());
@@ -151,92 +145,56 @@ final class VerifiedSystem
         final Set<String> broken = new TreeSet<>();
         for (final Check check : result.checks())
         {
-            assertTrue(check.count() > 0, check.name() + " looked at nothing");
-            assertEquals(check.isOk(), check.line().startsWith("ok"), check.line());
+            assertEquals(check.isOk() && check.count() > 0, check.line().startsWith("ok"), check.line());
             if (!check.isOk())
             {
                 broken.add(check.name());
+                findings.add(check.line());
             }
         }
         return broken;
     }
 
-    private List<Check> checkKafka(final StreamCheck truth, final EventModel model)
+    private MemoryTopics topics()
     {
-        final KafkaCheck kafka = new KafkaCheck(truth, model);
-        outputs.forEach((event) -> kafka.onOutput(event.eventSeq(), event.bytes()));
-        final long[] offsets = expired.clone();
-        for (int partition = 0; partition < offsets.length; partition++)
+        final MemoryTopics topics = new MemoryTopics();
+        final EventView view = new EventView();
+        outputs.forEach((event) -> topics.messages(KafkaTopics.ENGINE_OUTPUTS).add(message(event.eventSeq(), event)));
+        for (final SettlementEvent event : events)
         {
-            kafka.onBalancePartition(partition, offsets[partition]);
+            final String key = ExpectedReference.recordKey(view.wrap(event.buffer(), 0));
+            if (null != key)
+            {
+                topics.messages(KafkaTopics.REFERENCE_DATA).add(message(key, event));
+            }
         }
-        legs.forEach((leg) ->
-        {
-            final int partition = partition(leg);
-            kafka.onBalanceEvent(partition, offsets[partition]++, leg::get);
-        });
-        return kafka.finish();
+        System.arraycopy(expired, 0, topics.deleted(KafkaTopics.BALANCE_EVENTS), 0, expired.length);
+        legs.forEach((leg) -> topics.messages(KafkaTopics.BALANCE_EVENTS).add(new MemoryTopics.Message(
+            partition(leg), leg.get("user_id"), JSON.valueToTree(leg).toString().getBytes(StandardCharsets.UTF_8),
+            Map.of("eventSeq", leg.get("event_seq"), "leg", leg.get("leg"), "chainId", EventStreamFixture.CHAIN_ID))));
+        return topics;
     }
 
-    private List<Check> checkStore(final StreamCheck truth, final EventModel model)
+    private static MemoryTopics.Message message(final Object key, final SettlementEvent event)
     {
-        final StoreCheck store = new StoreCheck(
-            truth, model, new KeptRecords(configuration, model, System.currentTimeMillis()));
-        feed(Table.SETTLEMENT_PROGRESS, store::onProgress);
-        feed(Table.SETTLED_TRADES, store::onSettledTrade);
-        store.onHistoryProgress(Map.<String, Object>of(
-            "id", CqlSink.MAIN, "since_seq", marketTradesSinceSeq)::get);
-        store.onHistoryProgress(sumsProgress::get);
-        feed(Table.MARKET_TRADES, store::onMarketTrade);
-        feed(Table.USER_TRADES, store::onUserTrade);
-        feed(Table.BALANCE_LEDGER, store::onLedger);
-        feed(Table.BALANCES, store::onBalance);
-        feed(Table.ORDER_HISTORY, store::onHistory);
-        feed(Table.ORDERS, store::onOrder);
-        feed(Table.ACCOUNTS, store::onAccount);
-        feed(Table.INSTRUMENTS, store::onInstrument);
-        feed(Table.FEES, store::onFees);
-        feed(Table.CANDLES, store.sums()::onCandle);
-        feed(Table.TRADE_DAYS, store.sums()::onTradeDay);
-        feed(Table.ACCOUNT_STATISTICS, store.sums()::onAccountStatistics);
-        feed(Table.DEPOSITS_AND_WITHDRAWALS, store.sums()::onMovement);
-        return store.finish();
+        return new MemoryTopics.Message(0, key, event.bytes(), Map.of(
+            "eventSeq", event.eventSeq(), "templateId", new EventView().wrap(event.buffer(), 0).templateId(),
+            "chainId", event.chainId(), "chainHash", Long.toUnsignedString(event.chainHash()),
+            "position", event.position()));
     }
 
     /** What does not hold, however the events are cut into ranges. */
     Set<String> broken()
     {
+        findings.clear();
         final Set<String> broken = broken(Integer.MAX_VALUE / 2);
-        assertEquals(broken, broken(events.size() / 3), "in three ranges");
+        assertEquals(broken, broken(events.size() / 3), () -> "in three ranges: " + findings);
         return broken;
-    }
-
-    private void feed(final Table table, final Consumer<Fields> target)
-    {
-        rows.get(table).forEach((row) -> target.accept(row::get));
     }
 
     void expectOnly(final String... names)
     {
-        assertEquals(new TreeSet<>(List.of(names)), broken());
-    }
-
-    void change(final Table table, final String column, final Object value)
-    {
-        final List<Row> all = rows.get(table);
-        all.get(all.size() / 2).values()[table.indexOf(column)] = value;
-    }
-
-    long changed(final Table table, final String column)
-    {
-        final List<Row> all = rows.get(table);
-        return ((Number)all.get(all.size() / 2).get(column)).longValue();
-    }
-
-    void remove(final Table table)
-    {
-        final List<Row> all = rows.get(table);
-        all.remove(all.size() / 2);
+        assertEquals(new TreeSet<>(List.of(names)), broken(), findings::toString);
     }
 
     int find(final int templateId)
@@ -256,12 +214,6 @@ final class VerifiedSystem
             }
         }
         throw new AssertionError("no event of template " + templateId);
-    }
-
-    /** The first row that has a value in a column. */
-    Row row(final Table table, final String column, final Object value)
-    {
-        return rows.get(table).stream().filter((row) -> value.equals(row.get(column))).findFirst().orElseThrow();
     }
 
     /** A stream whose node computed something wrong, and chained it faithfully. */

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
     name = "verify",
     mixinStandardHelpOptions = true,
     description = "Check recorded events, Kafka and the database against each other: no gap, hash chain, " +
-        "conservation, every trade once in each store, balances equal. Fails unless every node can be read and has " +
-        "recorded the same, so all of the exchange must be running.")
+        "conservation, every column of every table, every record of every topic. Exits with 1 on a difference or a " +
+        "missing node, and with 2 when a store or all nodes cannot be read.")
 public final class VerifyCommand implements Callable<Integer>
 {
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);

@@ -1,0 +1,181 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.kafka.RecordHeaders;
+import org.agrona.collections.LongArrayList;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Compares balance.events with the balance legs of one range.
+ * <p>
+ * Kafka deletes the oldest records of each partition. Every leg after the first retained record must be there. Offsets
+ * count every record that was ever written, so a lost leg cannot pass for a deleted one. Single-threaded.
+ */
+final class BalanceTopicCheck
+{
+    private static final List<String> AMOUNTS = List.of("delta_avail", "delta_frozen", "avail", "frozen");
+    private static final List<String> AS_IN_LEDGER = List.of(
+        "event_seq", "leg", "user_id", "asset_id", "version", "event_type", "ref_id", "counterparty_user_id", "note");
+    private static final long NONE_RETAINED = Long.MAX_VALUE;
+
+    private final Check check = new Check("kafka " + KafkaTopics.BALANCE_EVENTS);
+    private final Map<Integer, Partition> partitions = new TreeMap<>();
+    private final StreamCheck stream;
+    private final EventModel model;
+    private final ExpectedLegs legs;
+    private long newestSeq;
+
+    private static final class Partition
+    {
+        private final BitSet seen = new BitSet();
+        private long deleted;
+        private long firstId = NONE_RETAINED;
+        private long previousId;
+    }
+
+    BalanceTopicCheck(final StreamCheck stream, final EventModel model)
+    {
+        this.stream = stream;
+        this.model = model;
+        legs = model.tables().legs();
+        check.tally(Check.REPEATS, 0);
+    }
+
+    private Partition partition(final int number)
+    {
+        return partitions.computeIfAbsent(number, (any) -> new Partition());
+    }
+
+    void onPartition(final int number, final long beginOffset)
+    {
+        partition(number).deleted = beginOffset;
+    }
+
+    void onRecord(final ConsumerRecord<byte[], byte[]> stored)
+    {
+        final TopicRecord record = new TopicRecord(stored, check);
+        final Partition partition = partition(stored.partition());
+        final long id = identify(record);
+        final boolean isInOrder = id > partition.previousId;
+        partition.previousId = id;
+        newestSeq = Math.max(newestSeq, ExpectedLegs.eventSeq(id));
+        if (NONE_RETAINED == partition.firstId)
+        {
+            partition.firstId = id;
+            partition.deleted = stored.offset();
+        }
+        if (ExpectedLegs.NONE != id && !stream.isInRange(ExpectedLegs.eventSeq(id)))
+        {
+            return;
+        }
+
+        check.looked();
+        final ExpectedLegs.Place place = legs.find(id);
+        if (null == place)
+        {
+            record.fail("value", "is of no balance leg");
+            return;
+        }
+        final BitSet seen = partition(place.partition()).seen;
+        if (seen.get(place.index()))
+        {
+            check.failRepeated(() -> ExpectedLegs.name(id));
+        }
+        else if (!isInOrder)
+        {
+            record.fail("order", "has " + ExpectedLegs.name(id) + " after a later one");
+        }
+        seen.set(place.index());
+        record.expectPartition(place.partition());
+        compare(record, legs.row(place));
+    }
+
+    /** Headers and value both name the leg. If they disagree, the value wins where it names a leg of its balance. */
+    private long identify(final TopicRecord record)
+    {
+        final long byHeaders =
+            ExpectedLegs.id(record.header(RecordHeaders.EVENT_SEQ), record.header(RecordHeaders.LEG));
+        final long byValue = ExpectedLegs.id(record.number("event_seq"), record.number("leg"));
+        final ExpectedLegs.Place place = byHeaders == byValue ? null : legs.find(byValue);
+        return ExpectedLegs.NONE == byHeaders || null != place && Stream.of("user_id", "asset_id", "version")
+            .allMatch((field) -> legs.row(place).number(field) == record.number(field)) ? byValue : byHeaders;
+    }
+
+    private void compare(final TopicRecord record, final ExpectedRow leg)
+    {
+        record.expectKey(leg.text("user_id"));
+        record.expectHeaders(Map.of(RecordHeaders.EVENT_SEQ, leg.text("event_seq"), RecordHeaders.LEG, leg.text("leg"),
+            RecordHeaders.CHAIN_ID, Long.toUnsignedString(stream.chainId())));
+        if (record.json().isMissingNode())
+        {
+            record.fail("value", "is no JSON object");
+            return;
+        }
+
+        final Map<String, Object> fields = new HashMap<>();
+        AS_IN_LEDGER.forEach((field) -> fields.put(field, leg.get(field)));
+        final int scale = model.reference().assetScale(leg.number("asset_id"));
+        for (final String amount : AMOUNTS)
+        {
+            fields.put(amount, BigDecimal.valueOf(leg.number(amount), scale).toPlainString());
+            fields.put(amount + "_raw", leg.text(amount));
+        }
+        fields.put("asset", model.reference().assetCode(leg.number("asset_id")));
+        fields.put("time_ns", Long.toString(model.timeNs(leg.number("event_seq"))));
+        fields.forEach(record::expectField);
+        record.expectNoFieldsBut(fields.keySet());
+    }
+
+    Check finish()
+    {
+        final List<String> scopes = new ArrayList<>();
+        for (int number = 0; number < KafkaTopics.BALANCE_PARTITIONS; number++)
+        {
+            final Partition partition = partition(number);
+            requireRetained(number, partition);
+            scopes.add("partition " + number + (NONE_RETAINED == partition.firstId && partition.deleted > 0 ?
+                " has none left" :
+                " from event " + (0 == partition.deleted ? 1 : ExpectedLegs.eventSeq(partition.firstId)) + " on"));
+        }
+        check.note(partitions.values().stream().allMatch((partition) -> 0 == partition.deleted) ?
+            "from event 1 on" : "older ones deleted by Kafka: " + String.join(", ", scopes));
+        return check;
+    }
+
+    private void requireRetained(final int number, final Partition partition)
+    {
+        final LongArrayList ids = legs.ids(number);
+        final long[] deletedLegs = legs.deletedByKafka();
+        for (int i = partition.seen.nextClearBit(0); i < ids.size(); i = partition.seen.nextClearBit(i + 1))
+        {
+            final long id = ids.getLong(i);
+            if (partition.deleted > 0 && id < partition.firstId)
+            {
+                deletedLegs[number]++;
+            }
+            else
+            {
+                check.failMissing(() -> ExpectedLegs.name(id));
+            }
+        }
+        if (deletedLegs[number] > partition.deleted)
+        {
+            check.fail("partition " + number + " lacks " + deletedLegs[number] +
+                " legs before its first record, but only " + partition.deleted + " were deleted");
+        }
+    }
+
+    long newestSeq()
+    {
+        return newestSeq;
+    }
+}

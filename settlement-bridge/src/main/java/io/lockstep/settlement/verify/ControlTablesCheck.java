@@ -1,0 +1,197 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.settlement.cql.CqlSchema;
+import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.cql.HistoryCoverage;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The tables in which the bridge keeps its own state. Columns that follow from an event are compared with it. Wall
+ * clock times, names and epochs follow from none, so they need only be present and possible. Single-threaded.
+ */
+final class ControlTablesCheck
+{
+    static final String PROGRESS = "settlement_progress";
+    static final String COVERAGE = "history_progress";
+    /** The progress is read first: its promise must hold for the rows that are read later. */
+    static final List<String> TABLES =
+        List.of(PROGRESS, COVERAGE, "schema_version", "settlement_writer", "skipped_events");
+
+    private final Map<String, Check> checks = new LinkedHashMap<>();
+    private final Map<String, Set<String>> ids = new HashMap<>();
+    private final StreamCheck stream;
+    private final EventModel model;
+    private final StoreScope scope;
+    private final Map<String, Check> unlessLater = new HashMap<>();
+    private long newestSeq;
+
+    ControlTablesCheck(final StreamCheck stream, final EventModel model, final StoreScope scope)
+    {
+        this.stream = stream;
+        this.model = model;
+        this.scope = scope;
+        for (final String table : TABLES)
+        {
+            checks.put(table, new Check("cql " + table));
+            unlessLater.put(table, new Check("cql " + table));
+            ids.put(table, new HashSet<>());
+        }
+    }
+
+    void onRow(final String table, final Fields fields)
+    {
+        final ControlRow row = new ControlRow(table, fields);
+        ids.get(table).add(row.id);
+        row.check.looked();
+        switch (table)
+        {
+            case PROGRESS -> progress(row);
+            case COVERAGE -> coverage(row);
+            case "schema_version" ->
+            {
+                scope.onAddedColumn(row.id);
+                row.expect("version", CqlSchema.VERSION);
+            }
+            case "settlement_writer" ->
+            {
+                row.require("epoch", fields.number("epoch") >= 1, "at least 1");
+                row.require("owner", null != fields.get("owner"), "a name, or empty");
+            }
+            default ->
+            {
+                row.check.tally("skipped by an operator", 1);
+                row.expect("id", CqlSink.MAIN);
+                row.eventSeq(1);
+                row.require("reason", !fields.text("reason").isEmpty(), "a text");
+                row.require("skipped_at", fields.number("skipped_at") > 0, "a time");
+            }
+        }
+    }
+
+    /** Only the row main must be up to date: synced lags by design, and the rows of former shards stay behind. */
+    private void progress(final ControlRow row)
+    {
+        final long eventSeq = row.eventSeq(CqlSink.MAIN.equals(row.id) ? stream.size() : 0);
+        row.expect("chain_id", Long.toUnsignedString(stream.chainId()));
+        row.require("nodes", null != row.fields.get("nodes"), "a text");
+        row.require("updated_at", row.fields.number("updated_at") > 0, "a time");
+        if (stream.isInRange(eventSeq))
+        {
+            row.expect("chain_hash", Long.toUnsignedString(stream.hash(eventSeq)));
+            row.expect("position", stream.position(eventSeq));
+        }
+    }
+
+    private void coverage(final ControlRow row)
+    {
+        scope.onCoverage(row.fields);
+        final long eventSeq = row.eventSeq(requiredIds(COVERAGE).contains(row.id) ? stream.size() : 0);
+        final long sinceSeq = row.fields.number("since_seq");
+        row.require("since_seq", sinceSeq >= 1 && (eventSeq < 0 || sinceSeq <= eventSeq + 1), "1 to event_seq + 1");
+        if (stream.isInRange(sinceSeq) && sinceSeq <= eventSeq)
+        {
+            final long sinceMs = TimeUnit.NANOSECONDS.toMillis(model.timeNs(sinceSeq));
+            if (sinceMs != row.fields.number("since_at"))
+            {
+                // Either of the two may be the damaged one.
+                row.check.nameField("since_seq");
+                row.expect("since_at", sinceMs);
+            }
+        }
+    }
+
+    private static List<String> requiredIds(final String table)
+    {
+        return switch (table)
+        {
+            case COVERAGE -> List.of(CqlSink.MAIN, HistoryCoverage.SUMS);
+            case PROGRESS, "schema_version" -> List.of(CqlSink.MAIN);
+            default -> List.of();
+        };
+    }
+
+    List<Check> finish(final BooleanSupplier hasLaterEvents)
+    {
+        checks.forEach((table, check) ->
+        {
+            for (final String id : requiredIds(table))
+            {
+                if (!ids.get(table).contains(id))
+                {
+                    check.nameField("id");
+                    check.failMissing(() -> "row id=" + id);
+                }
+            }
+            if (!unlessLater.get(table).isOk() && !hasLaterEvents.getAsBoolean())
+            {
+                check.add(unlessLater.get(table));
+            }
+        });
+        // With shards the ids are "main 1/2" and so on.
+        if (ids.get("settlement_writer").stream().noneMatch((id) -> id.split(" ")[0].equals(CqlSink.MAIN)))
+        {
+            checks.get("settlement_writer").nameField("id");
+            checks.get("settlement_writer").failMissing(() -> "row id=" + CqlSink.MAIN);
+        }
+        return List.copyOf(checks.values());
+    }
+
+    long newestSeq()
+    {
+        return newestSeq;
+    }
+
+    private final class ControlRow
+    {
+        private final String table;
+        private final Fields fields;
+        private final Check check;
+        private final String id;
+
+        private ControlRow(final String table, final Fields fields)
+        {
+            this.table = table;
+            this.fields = fields;
+            check = checks.get(table);
+            id = fields.text("id");
+        }
+
+        private String name()
+        {
+            return "row id=" + Check.shown(id);
+        }
+
+        private void expect(final String column, final Object value)
+        {
+            check.compare(this::name, column, Cells.normalise(fields.get(column)), Cells.normalise(value));
+        }
+
+        private void require(final String column, final boolean holds, final String wanted)
+        {
+            if (!holds)
+            {
+                expect(column, "(" + wanted + ")");
+            }
+        }
+
+        private long eventSeq(final long least)
+        {
+            final long eventSeq = fields.number("event_seq");
+            require("event_seq", eventSeq >= least, "at least " + least);
+            newestSeq = Math.max(newestSeq, eventSeq);
+            if (eventSeq > stream.size())
+            {
+                unlessLater.get(table).compare(this::name, "event_seq", eventSeq, "(at most " + stream.size() + ")");
+            }
+            return eventSeq;
+        }
+    }
+}

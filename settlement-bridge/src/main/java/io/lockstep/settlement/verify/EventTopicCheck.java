@@ -1,0 +1,157 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.EventChain;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.event.EventHeaderDecoder;
+import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.kafka.RecordHeaders;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+
+import java.nio.ByteOrder;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Compares a topic of whole SBE events with one range of the stream: engine.outputs, which has every event, or
+ * reference.data, which has at least the latest event of each key. Single-threaded.
+ */
+final class EventTopicCheck
+{
+    private static final int MIN_EVENT_LENGTH =
+        MessageHeaderDecoder.ENCODED_LENGTH + EventHeaderDecoder.ENCODED_LENGTH + EventChain.HASH_LENGTH;
+
+    private final Check check;
+    private final boolean isCompacted;
+    private final StreamCheck stream;
+    private final EventModel model;
+    private final EventView view = new EventView();
+    private final UnsafeBuffer buffer = new UnsafeBuffer();
+    private final BitSet seen = new BitSet();
+    private final Map<String, Long> latestSeqs = new HashMap<>();
+    private long previousSeq;
+    private long newestSeq;
+
+    EventTopicCheck(final String topic, final StreamCheck stream, final EventModel model)
+    {
+        this.stream = stream;
+        this.model = model;
+        isCompacted = KafkaTopics.REFERENCE_DATA.equals(topic);
+        check = new Check("kafka " + topic);
+        check.tally(Check.REPEATS, 0);
+    }
+
+    void onRecord(final ConsumerRecord<byte[], byte[]> stored)
+    {
+        final TopicRecord record = new TopicRecord(stored, check);
+        final long intactSeq = intactSeq(stored.value());
+        final long eventSeq = intactSeq > 0 ? intactSeq : record.header(RecordHeaders.EVENT_SEQ);
+        final boolean isInOrder = eventSeq > previousSeq;
+        previousSeq = eventSeq;
+        newestSeq = Math.max(newestSeq, eventSeq);
+        if (isCompacted)
+        {
+            latestSeqs.merge(String.valueOf(TopicRecord.text(stored.key())), eventSeq, Math::max);
+        }
+
+        if (eventSeq < 1)
+        {
+            record.fail("value", "is of no event");
+        }
+        else if (stream.isInRange(eventSeq))
+        {
+            check.looked();
+            final int index = (int)(eventSeq - stream.firstSeq());
+            if (seen.get(index))
+            {
+                check.failRepeated(() -> "event " + eventSeq);
+            }
+            else if (!isInOrder)
+            {
+                record.fail("order", "has event " + eventSeq + " after a later one");
+            }
+            seen.set(index);
+
+            if (intactSeq > 0)
+            {
+                compare(record, stored, eventSeq);
+            }
+            else
+            {
+                record.fail("value", "has other bytes than event " + eventSeq + " of the stream");
+            }
+        }
+    }
+
+    /** The sequence of the range's event that has exactly these bytes, or 0. */
+    private long intactSeq(final byte[] value)
+    {
+        if (null == value || value.length < MIN_EVENT_LENGTH)
+        {
+            return 0;
+        }
+        buffer.wrap(value);
+        final long eventSeq = buffer.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        return stream.isInRange(eventSeq) &&
+            stream.hash(eventSeq) == EventChain.next(stream.hash(eventSeq - 1), buffer, 0, value.length) &&
+            stream.hash(eventSeq) == buffer.getLong(value.length - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN) ?
+            eventSeq : 0;
+    }
+
+    private void compare(final TopicRecord record, final ConsumerRecord<byte[], byte[]> stored, final long eventSeq)
+    {
+        view.wrap(buffer, 0);
+        final String key = isCompacted ? ExpectedReference.recordKey(view) : Long.toString(eventSeq);
+        if (null == key)
+        {
+            record.fail("value", "has event " + eventSeq + ", which is no reference data");
+        }
+        record.expectKey(key);
+        record.expectPartition(0);
+
+        final Map<String, String> headers = new HashMap<>();
+        headers.put(RecordHeaders.EVENT_SEQ, Long.toString(eventSeq));
+        headers.put(RecordHeaders.TEMPLATE_ID, Integer.toString(view.templateId()));
+        headers.put(RecordHeaders.CHAIN_ID, Long.toUnsignedString(stream.chainId()));
+        headers.put(RecordHeaders.CHAIN_HASH, Long.toUnsignedString(stream.hash(eventSeq)));
+        headers.put(RecordHeaders.POSITION, Long.toString(stream.position(eventSeq)));
+        final Header skipped = stored.headers().lastHeader(RecordHeaders.SKIPPED);
+        if (null != skipped && !isCompacted)
+        {
+            check.tally("skipped by an operator", 1);
+            headers.put(RecordHeaders.SKIPPED, TopicRecord.text(skipped.value()));
+        }
+        record.expectHeaders(headers);
+    }
+
+    Check finish()
+    {
+        if (isCompacted)
+        {
+            model.referenceRows().latestSeqs().forEach((key, eventSeq) ->
+            {
+                if (stream.isInRange(eventSeq) && latestSeqs.getOrDefault(key, 0L) < eventSeq)
+                {
+                    check.failMissing(() -> "event " + eventSeq + " with key " + key);
+                }
+            });
+        }
+        else
+        {
+            for (int i = seen.nextClearBit(0); stream.isInRange(stream.firstSeq() + i); i = seen.nextClearBit(i + 1))
+            {
+                final long eventSeq = stream.firstSeq() + i;
+                check.failMissing(() -> "event " + eventSeq);
+            }
+        }
+        return check;
+    }
+
+    long newestSeq()
+    {
+        return newestSeq;
+    }
+}

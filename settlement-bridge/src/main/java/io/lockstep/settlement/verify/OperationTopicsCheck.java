@@ -1,0 +1,234 @@
+package io.lockstep.settlement.verify;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.settlement.kafka.KafkaTopics;
+import org.agrona.collections.Long2LongHashMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Checks balance.operations and its results. Each consumed operation has one answer, which repeats it. The answer that
+ * applied an operation names its event and the balance after it. A reject and a duplicate have no event of their own,
+ * so only their form is checked beyond that. Feed it the answers first. Single-threaded.
+ */
+final class OperationTopicsCheck
+{
+    private static final List<String> FIELDS = List.of("request_id", "success", "message", "code", "type", "user_id",
+        "asset_id", "amount_raw", "avail_raw", "frozen_raw", "duplicate", "event_seq", "partition", "offset");
+    private static final Set<String> DEPOSIT_TYPES = Set.of("transferin", "transfer_in", "deposit");
+    private static final Set<String> REJECT_CODES = Arrays.stream(RejectCode.values())
+        .filter((code) -> RejectCode.NONE != code).map(Enum::name).collect(Collectors.toSet());
+    private static final String DEPOSIT = "TransferIn";
+    private static final String WITHDRAWAL = "TransferOut";
+    private static final long UNANSWERED = 0;
+    private static final long UNREADABLE = 2;
+
+    private final Check results = new Check("kafka " + KafkaTopics.BALANCE_RESULTS);
+    private final Check operations = new Check("kafka " + KafkaTopics.BALANCE_OPERATIONS);
+    private final Map<Integer, Source> sources = new HashMap<>();
+    /** Partitions of the results whose oldest answers are deleted, with the time of the oldest that is left. */
+    private final Map<Integer, Long> truncatedAtMs = new HashMap<>();
+    private final StreamCheck stream;
+    private final ExpectedLegs legs;
+    private int resultPartitions;
+    private long newestSeq;
+
+    /** A partition of balance.operations. */
+    private static final class Source
+    {
+        /** By offset: a hash of the operation that the answer repeats. */
+        private final Long2LongHashMap answered = new Long2LongHashMap(UNANSWERED);
+        /** By offset: the time of the answer. */
+        private final Long2LongHashMap answeredAtMs = new Long2LongHashMap(Long.MIN_VALUE);
+        private long committedOffset;
+        private boolean areAnswersRetained;
+    }
+
+    OperationTopicsCheck(final StreamCheck stream, final EventModel model)
+    {
+        this.stream = stream;
+        legs = model.tables().legs();
+        results.tally(Check.REPEATS, 0);
+    }
+
+    private Source source(final int partition)
+    {
+        return sources.computeIfAbsent(partition, (any) -> new Source());
+    }
+
+    /** The bridge's position, read before the answers. */
+    void onCommitted(final int partition, final long offset)
+    {
+        source(partition).committedOffset = offset;
+    }
+
+    void onResultPartition(final int partition, final long beginOffset)
+    {
+        resultPartitions++;
+        if (beginOffset > 0)
+        {
+            truncatedAtMs.put(partition, Long.MAX_VALUE);
+        }
+    }
+
+    void onAnswer(final ConsumerRecord<byte[], byte[]> stored)
+    {
+        truncatedAtMs.replace(stored.partition(), Long.MAX_VALUE, stored.timestamp());
+        final TopicRecord answer = new TopicRecord(stored, results);
+        final JsonNode json = answer.json();
+        results.looked();
+        if (json.isMissingNode())
+        {
+            answer.fail("value", "is no JSON object");
+            return;
+        }
+        answer.expectHeaders(Map.of());
+        answer.expectNoFieldsBut(FIELDS);
+        checkVerdict(answer);
+
+        long operation = UNREADABLE;
+        if (json.has("type") || json.path("success").asBoolean())
+        {
+            final long accountId = answer.number("user_id");
+            answer.expectKey(Long.toString(accountId));
+            if (KafkaTopics.BALANCE_PARTITIONS == resultPartitions)
+            {
+                answer.expectPartition(ExpectedLegs.partition(accountId));
+            }
+            operation = hash(json.path("request_id").asText(), json.path("type").asText(), accountId,
+                answer.number("asset_id"), json.path("amount_raw").asText());
+        }
+        remember(answer, operation, stored.timestamp());
+    }
+
+    private void remember(final TopicRecord answer, final long operation, final long timeMs)
+    {
+        final long partition = answer.number("partition");
+        final long offset = answer.number("offset");
+        if (partition < 0 || partition > Integer.MAX_VALUE || offset < 0)
+        {
+            answer.fail(offset < 0 ? "field offset" : "field partition", "names no record of the operations");
+            return;
+        }
+        final Source source = source((int)partition);
+        if (UNANSWERED != source.answered.put(offset, operation))
+        {
+            results.failRepeated(() -> "the answer to partition " + partition + " offset " + offset);
+        }
+        source.answeredAtMs.put(offset, timeMs);
+    }
+
+    private void checkVerdict(final TopicRecord answer)
+    {
+        final JsonNode json = answer.json();
+        final boolean isSuccess = json.path("success").asBoolean();
+        final long eventSeq = answer.number("event_seq");
+        newestSeq = Math.max(newestSeq, eventSeq);
+        final boolean hasRejectCode = REJECT_CODES.contains(json.path("code").asText());
+        answer.expectField("success", !hasRejectCode && (isSuccess || json.has("avail_raw")));
+        if (!isSuccess)
+        {
+            if (!hasRejectCode || json.path("message").asText().isEmpty())
+            {
+                answer.fail(hasRejectCode ? "field message" : "field code", "is a reject without a reason");
+            }
+            answer.expectField("avail_raw", null);
+            answer.expectField("frozen_raw", null);
+            return;
+        }
+
+        final boolean isDuplicate = json.path("duplicate").asBoolean();
+        answer.expectField("code", RejectCode.NONE.name());
+        answer.expectField("message", "ok");
+        answer.expectField("duplicate", isDuplicate);
+        if (eventSeq < 1)
+        {
+            answer.fail("field event_seq", "is a success without an event");
+        }
+        else if (!isDuplicate && stream.isInRange(eventSeq))
+        {
+            compareWithEvent(answer, eventSeq);
+        }
+    }
+
+    private void compareWithEvent(final TopicRecord answer, final long eventSeq)
+    {
+        final ExpectedLegs.Place place = legs.find(ExpectedLegs.id(eventSeq, 0));
+        final ExpectedRow leg = null == place ? null : legs.row(place);
+        if (null == leg || !Set.of("deposit", "withdraw").contains(leg.text("event_type")) ||
+            !leg.text("ref_id").equals(answer.json().path("request_id").asText()))
+        {
+            results.nameField("field request_id");
+            answer.fail("field event_seq", "names event " + eventSeq + ", which did not apply its request_id");
+            return;
+        }
+        answer.expectField("type", leg.number("delta_avail") > 0 ? DEPOSIT : WITHDRAWAL);
+        answer.expectField("user_id", leg.get("user_id"));
+        answer.expectField("asset_id", leg.get("asset_id"));
+        answer.expectField("amount_raw", Long.toString(Math.abs(leg.number("delta_avail"))));
+        answer.expectField("avail_raw", leg.text("avail"));
+        answer.expectField("frozen_raw", leg.text("frozen"));
+    }
+
+    void onOperation(final ConsumerRecord<byte[], byte[]> stored)
+    {
+        final Source source = source(stored.partition());
+        final TopicRecord record = new TopicRecord(stored, operations);
+        final long answered = source.answered.get(stored.offset());
+        if (UNANSWERED == answered)
+        {
+            if (stored.offset() >= source.committedOffset)
+            {
+                operations.tally("waiting", 1);
+            }
+            else if (truncatedAtMs.isEmpty() || source.areAnswersRetained)
+            {
+                results.failMissing(() -> "the answer to " + record.name());
+            }
+            return;
+        }
+
+        operations.looked();
+        // A partition is answered in order, so all later answers are younger than this one.
+        final long answeredAtMs = source.answeredAtMs.get(stored.offset());
+        source.areAnswersRetained |= truncatedAtMs.values().stream().allMatch((timeMs) -> answeredAtMs > timeMs);
+        if (UNREADABLE != answered && answered != hash(record.json()))
+        {
+            record.fail("value", "asks for another operation than its answer repeats");
+        }
+    }
+
+    /** Numbers may be text, with leading zeros. */
+    private static long hash(final JsonNode operation)
+    {
+        final JsonNode data = operation.path("data");
+        final boolean isDeposit = DEPOSIT_TYPES.contains(operation.path("type").asText().toLowerCase(Locale.ROOT));
+        return hash(data.path("request_id").asText(), isDeposit ? DEPOSIT : WITHDRAWAL, data.path("user_id").asLong(),
+            data.path("asset_id").asLong(), Long.toString(data.path("amount").asLong()));
+    }
+
+    private static long hash(
+        final String requestId, final String type, final long accountId, final long assetId, final String amount)
+    {
+        final Object[] values = {requestId, type, accountId, assetId, amount};
+        return Cells.hash(values, values.length) | 1;
+    }
+
+    List<Check> finish()
+    {
+        return List.of(operations, results);
+    }
+
+    long newestSeq()
+    {
+        return newestSeq;
+    }
+}

@@ -1,0 +1,120 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.settlement.RecordKind;
+import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.cql.HistoryCoverage;
+import io.lockstep.settlement.cql.Table;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides how much of an expected row the store must still, or already, have. Rows expire, and a store that an earlier
+ * release began lacks the older rows of some tables. Single-threaded.
+ */
+final class StoreScope
+{
+    /** Allows for clocks that differ. */
+    private static final long RETENTION_MARGIN_MS = TimeUnit.HOURS.toMillis(1);
+    private static final Set<Table> SUMS = Set.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS);
+    private static final Coverage COMPLETE = new Coverage(1, Long.MIN_VALUE);
+    private static final Coverage UNKNOWN = new Coverage(Long.MAX_VALUE, Long.MAX_VALUE);
+
+    private final Map<RecordKind, Long> retentionMs = new EnumMap<>(RecordKind.class);
+    private final Map<String, Coverage> coverages = new HashMap<>();
+    private final Set<String> addedColumns = new HashSet<>();
+    private final LongSupplier clockMs;
+
+    /** A row of history_progress: the first event from which some tables are complete. */
+    private record Coverage(long sinceSeq, long sinceMs)
+    {
+    }
+
+    /** For a store that keeps all rows. */
+    StoreScope()
+    {
+        clockMs = System::currentTimeMillis;
+    }
+
+    StoreScope(final SettlementConfiguration configuration, final LongSupplier clockMs)
+    {
+        this.clockMs = clockMs;
+        for (final RecordKind kind : RecordKind.values())
+        {
+            retentionMs.put(kind, TimeUnit.SECONDS.toMillis(configuration.cqlRetentionSeconds(kind)));
+        }
+    }
+
+    void onCoverage(final Fields row)
+    {
+        coverages.put(row.text("id"), new Coverage(
+            row.number("since_seq"), null == row.get("since_at") ? Long.MAX_VALUE : row.number("since_at")));
+    }
+
+    /** An upgrade has added this {@code table.column}. */
+    void onAddedColumn(final String name)
+    {
+        addedColumns.add(name);
+    }
+
+    boolean expires(final Table table)
+    {
+        return 0 != retentionMs.getOrDefault(table.kind(), 0L);
+    }
+
+    private boolean mayHaveExpired(final Table table, final long writtenMs)
+    {
+        return expires(table) && writtenMs + retentionMs.get(table.kind()) - RETENTION_MARGIN_MS < clockMs.getAsLong();
+    }
+
+    private Coverage coverage(final String id)
+    {
+        return coverages.getOrDefault(id, UNKNOWN);
+    }
+
+    /** Whether all events of the row were written while the bridge filled its table. */
+    private boolean isCovered(final ExpectedRow row)
+    {
+        final Coverage sums = coverage(HistoryCoverage.SUMS);
+        return switch (row.table())
+        {
+            case MARKET_TRADES, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, FILLED_BUCKETS ->
+                row.lastSeq() >= coverage(CqlSink.MAIN).sinceSeq;
+            case DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS -> row.firstSeq() >= sums.sinceSeq;
+            case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS -> sums.sinceSeq <= 1 || row.beginMs() > sums.sinceMs;
+            // These two rows exist only in a store that has omitted the tables once.
+            case ORDERS, ORDER_HISTORY, USER_TRADES, ORDER_LISTS, TRAILING_STOPS ->
+                row.firstSeq() >= coverages.getOrDefault("orders", COMPLETE).sinceSeq;
+            case BALANCE_LEDGER -> row.firstSeq() >= coverages.getOrDefault("ledger", COMPLETE).sinceSeq;
+            default -> true;
+        };
+    }
+
+    boolean isRequired(final ExpectedRow row)
+    {
+        return isCovered(row) && isComparable(row) && !mayHaveExpired(row.table(), row.lastMs());
+    }
+
+    /** The bridge computes some rows from stored ones. They are undefined once those may have been absent. */
+    boolean isComparable(final ExpectedRow row)
+    {
+        if (SUMS.contains(row.table()) || Table.DEPOSITS_AND_WITHDRAWALS == row.table())
+        {
+            return isCovered(row) && !mayHaveExpired(row.table(), row.beginMs());
+        }
+        return !TableCheck.MUTABLE.contains(row.table()) || isCovered(row);
+    }
+
+    /** Whether a cell may be null: the cells that several events wrote expire one after another. */
+    boolean mayLack(final ExpectedRow row, final String column)
+    {
+        return row.firstSeq() != row.lastSeq() && mayHaveExpired(row.table(), row.beginMs()) ||
+            addedColumns.contains(row.table().cqlName() + '.' + column);
+    }
+}

@@ -1,0 +1,79 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.settlement.SettlementConfiguration;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Compares Kafka and the CQL store with the ranges of the event stream. A store that cannot be read gives no findings,
+ * and is not asked again. Single-threaded.
+ */
+final class StoreVerifier
+{
+    private static final String KAFKA = "kafka";
+    private static final String CQL = "cql";
+
+    private final SettlementConfiguration configuration;
+    private final VerifyResult result;
+    private long newestSeq;
+
+    StoreVerifier(final SettlementConfiguration configuration, final VerifyResult result)
+    {
+        this.configuration = configuration;
+        this.result = result;
+    }
+
+    void verifyKafka(final StreamCheck truth, final EventModel model)
+    {
+        verify(KAFKA, () ->
+        {
+            try (KafkaReader reader = new KafkaReader(configuration))
+            {
+                reader.awaitEvent(truth.size());
+                final KafkaCheck check = new KafkaCheck(truth, model);
+                reader.read(check);
+                newestSeq = Math.max(newestSeq, check.newestSeq());
+                return check.finish();
+            }
+        });
+    }
+
+    void verifyTables(final StreamCheck truth, final EventModel model, final BooleanSupplier hasLaterEvents)
+    {
+        verify(CQL, () ->
+        {
+            try (StoreReader reader = new StoreReader(configuration))
+            {
+                reader.awaitEvent(truth.size());
+                final StoreCheck check = new StoreCheck(
+                    truth, model, new StoreScope(configuration, System::currentTimeMillis), hasLaterEvents);
+                reader.read(check);
+                newestSeq = Math.max(newestSeq, check.newestSeq());
+                return check.finish();
+            }
+        });
+    }
+
+    private void verify(final String store, final Supplier<List<Check>> comparison)
+    {
+        if (result.isReadable(store))
+        {
+            try
+            {
+                result.add(comparison.get());
+            }
+            catch (final UnreadableStoreException ex)
+            {
+                result.addUnreadable(store, ex.getMessage());
+            }
+        }
+    }
+
+    /** The highest event sequence that a store has named. */
+    long newestSeq()
+    {
+        return newestSeq;
+    }
+}

@@ -1,0 +1,88 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.SinkPosition;
+import io.lockstep.settlement.cql.CqlSchema;
+import io.lockstep.settlement.cql.Row;
+import io.lockstep.settlement.cql.RowMapper;
+import io.lockstep.settlement.cql.Table;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The tables as the bridge's mapper fills them, for a test to damage. */
+final class MemoryTables implements StoreCheck.RowSource
+{
+    private final Map<String, List<Map<String, Object>>> tables = new TreeMap<>();
+
+    MemoryTables(final List<SettlementEvent> events)
+    {
+        new RowMapper().map(events).forEach(this::put);
+        final SinkPosition end = SinkPosition.after(events.get(events.size() - 1));
+        add("settlement_progress", Map.of("id", "main", "chain_id", Long.toUnsignedString(end.chainId()),
+            "event_seq", end.eventSeq(), "position", end.checkpoint().position(), "nodes", "n",
+            "chain_hash", Long.toUnsignedString(end.checkpoint().chainHash()), "updated_at", Instant.now()));
+        for (final String id : List.of("main", "sums"))
+        {
+            add("history_progress",
+                Map.of("id", id, "since_seq", 1L, "since_at", time(events.get(0)), "event_seq", end.eventSeq()));
+        }
+        add("schema_version", Map.of("id", "main", "version", CqlSchema.VERSION));
+        add("settlement_writer", Map.of("id", "main", "epoch", 1L, "owner", "test"));
+        add("skipped_events", Map.of("id", "main", "event_seq", 1L, "reason", "test", "skipped_at", Instant.now()));
+    }
+
+    static Instant time(final SettlementEvent event)
+    {
+        return Instant.ofEpochSecond(0, new EventView().wrap(event.buffer(), 0).header().clusterTimeNs());
+    }
+
+    private void put(final Row row)
+    {
+        final Map<String, Object> cells = new HashMap<>();
+        row.table().columns().forEach((column) -> cells.put(column, row.get(column)));
+        final List<Map<String, Object>> rows = rows(row.table().cqlName());
+        if (Table.ORDERS_BY_CLIENT_ID == row.table())
+        {
+            // The mapper leaves it to the store to keep the newest.
+            rows.removeIf((older) -> Stream.of("client_order_id", "user_id")
+                .allMatch((column) -> older.get(column).equals(cells.get(column))));
+        }
+        rows.add(cells);
+    }
+
+    void add(final String table, final Map<String, Object> row)
+    {
+        rows(table).add(new HashMap<>(row));
+    }
+
+    List<Map<String, Object>> rows(final String table)
+    {
+        return tables.computeIfAbsent(table, (any) -> new ArrayList<>());
+    }
+
+    /** The first row with a value in this column, or else the first row. */
+    Map<String, Object> rowWith(final String table, final String column)
+    {
+        return rows(table).stream().filter((row) -> null != row.get(column)).findFirst().orElse(rows(table).get(0));
+    }
+
+    Map<String, Object> row(final String table, final String column, final Object value)
+    {
+        return rows(table).stream().filter((row) -> value.equals(row.get(column))).findFirst().orElseThrow();
+    }
+
+    @Override
+    public boolean scan(final String table, final Consumer<Fields> target)
+    {
+        rows(table).forEach((row) -> target.accept(row::get));
+        return true;
+    }
+}
