@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.agrona.collections.Long2LongHashMap;
 
 import java.io.BufferedReader;
@@ -31,6 +33,7 @@ final class LiabilityFiles
     /** The balances by account, and the secret that keeps them apart from the proof. */
     static final String PRIVATE = "balances.private.csv";
 
+    private static final String ROOT = "root";
     private static final String BALANCE = "[0-9]{1,9},[0-9]{1,18},-?[0-9]{1,19}";
     // Amounts are text, since many programs cannot hold 64 bits in a JSON number.
     private static final JsonMapper JSON =
@@ -68,8 +71,10 @@ final class LiabilityFiles
                 }
             }
         }
+        final ObjectNode published = JSON.createObjectNode().put(ROOT, liabilities.root());
+        published.setAll(JSON.<ObjectNode>valueToTree(liabilities));
         // Last, because its presence says that the other one is whole.
-        Files.write(directory.resolve(PUBLIC), JSON.writeValueAsBytes(liabilities));
+        Files.write(directory.resolve(PUBLIC), JSON.writeValueAsBytes(published));
     }
 
     /** An earlier proof may be published: without its secret no customer could get a file for it any more. */
@@ -90,16 +95,27 @@ final class LiabilityFiles
         }
     }
 
+    /** Earlier releases wrote no root. */
     private static Liabilities readPublic(final Path file) throws IOException
     {
-        return read(file, Liabilities.class, "is no " + PUBLIC);
+        final String refusal = "is no " + PUBLIC;
+        final ObjectNode published = read(file, Files.readAllBytes(file), ObjectNode.class, refusal);
+        final JsonNode root = published.remove(ROOT);
+        final Liabilities liabilities = read(file, JSON.writeValueAsBytes(published), Liabilities.class, refusal);
+        if (null != root && !liabilities.root().equals(root.asText()))
+        {
+            throw new IllegalArgumentException(
+                file + " was changed: its root must be " + liabilities.root() + ", not " + root);
+        }
+        return liabilities;
     }
 
-    private static <T> T read(final Path file, final Class<T> type, final String refusal) throws IOException
+    private static <T> T read(final Path file, final byte[] json, final Class<T> type, final String refusal)
+        throws IOException
     {
         try
         {
-            final T read = JSON.readValue(Files.readAllBytes(file), type);
+            final T read = JSON.readValue(json, type);
             if (null != read)
             {
                 return read;
@@ -151,6 +167,6 @@ final class LiabilityFiles
 
     static BalanceProof readProof(final Path file) throws IOException
     {
-        return read(file, BalanceProof.class, "is no balance proof");
+        return read(file, Files.readAllBytes(file), BalanceProof.class, "is no balance proof");
     }
 }

@@ -71,6 +71,24 @@ class LiabilityProofTest
             book.balances().get(asset.assetId()).values().stream().mapToLong(Long::longValue).sum(), asset.total()));
     }
 
+    @Test
+    void shouldPublishTheRootAndReadAFileWithoutIt() throws IOException
+    {
+        final Path file = directory.resolve(LiabilityFiles.PUBLIC);
+        final String json = Files.readString(file);
+        final String root = LiabilityFiles.read(directory).liabilities().root();
+        final String field = "\"root\":\"" + root + "\",";
+        assertTrue(json.startsWith("{" + field + "\"chainId\""), json);
+        assertTrue(json.contains("\"eventSeq\":\"" + book.eventSeq() + '"'), json);
+
+        Files.writeString(file, json.replace(field, ""));
+        assertEquals(root, LiabilityFiles.read(directory).liabilities().root());
+
+        Files.writeString(file, json.replace(root, "00"));
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> LiabilityFiles.read(directory))
+            .getMessage().endsWith("its root must be " + root + ", not \"00\""));
+    }
+
     /** Whatever is changed in a customer's file, it no longer leads to the root. */
     @Test
     void shouldNoticeEveryChangedNumber() throws IOException
