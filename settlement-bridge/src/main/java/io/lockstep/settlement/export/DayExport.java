@@ -19,6 +19,8 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
         TRADES("trades", ".csv"),
         /** What happened to orders, JSON, a record a line. */
         ORDER_RECORDS("order-records", ".jsonl"),
+        /** The same as one JSON document of auth.118. */
+        ORDER_BOOK("order-book", ".json"),
         /** What administrators and cashiers did, JSON, a command a line. */
         CHANGES("changes", ".jsonl");
 
@@ -43,7 +45,7 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
     /**
      * @param kind      of records.
      * @param directory of the files.
-     * @param mic       market identifier code of the venue.
+     * @param options   that the records depend on.
      * @param from      first day.
      * @param to        last day.
      * @param lastSeq   last event that counts.
@@ -51,7 +53,7 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
     DayExport(
         final Kind kind,
         final Path directory,
-        final String mic,
+        final ExportOptions options,
         final LocalDate from,
         final LocalDate to,
         final long lastSeq) throws IOException
@@ -59,11 +61,11 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
         this.records = switch (kind)
         {
             case TRADES -> new TradeRecords();
-            case ORDER_RECORDS -> new OrderRecords(mic);
+            case ORDER_RECORDS -> new OrderRecords((markets) -> new OrderRecordJson(options, markets));
+            case ORDER_BOOK -> new OrderRecords((markets) -> new Auth118Encoder(options, markets));
             case CHANGES -> new ChangeRecords();
         };
-        this.files = new DayFiles(directory, kind.word, kind.ending, Kind.TRADES == kind ? TradeRecords.HEADER : "",
-            Kind.ORDER_RECORDS == kind ? mic : "");
+        this.files = new DayFiles(directory, kind, options);
         this.from = from;
         this.to = to;
         this.lastSeq = lastSeq;

@@ -21,10 +21,8 @@ import java.util.concurrent.TimeUnit;
 final class DayFiles implements AutoCloseable
 {
     private final Path directory;
-    private final String kind;
-    private final String ending;
-    private final String header;
-    private final String mic;
+    private final DayExport.Kind kind;
+    private final ExportOptions options;
     private LocalDate day;
     private DigestOutputStream out;
     private long lineCount;
@@ -42,22 +40,12 @@ final class DayFiles implements AutoCloseable
     {
     }
 
-    /**
-     * @param directory of the files; made when it is missing.
-     * @param kind      that their names begin with.
-     * @param ending    of their names.
-     * @param header    first line, or empty.
-     * @param mic       market identifier code in the records, or empty.
-     */
-    DayFiles(
-        final Path directory, final String kind, final String ending, final String header, final String mic)
-        throws IOException
+    /** The directory is made when it is missing. */
+    DayFiles(final Path directory, final DayExport.Kind kind, final ExportOptions options) throws IOException
     {
         this.directory = Files.createDirectories(directory);
         this.kind = kind;
-        this.ending = ending;
-        this.header = header;
-        this.mic = mic;
+        this.options = options;
     }
 
     static LocalDate dayOf(final long clusterTimeNs)
@@ -75,9 +63,9 @@ final class DayFiles implements AutoCloseable
         firstHash = last.chainHash;
         lineCount = 0;
         out = new DigestOutputStream(Files.newOutputStream(file(".part")), sha256());
-        if (!header.isEmpty())
+        if (DayExport.Kind.TRADES == kind)
         {
-            write(header);
+            write(TradeRecords.HEADER);
         }
     }
 
@@ -88,7 +76,15 @@ final class DayFiles implements AutoCloseable
 
     void line(final String line) throws IOException
     {
-        write(line);
+        if (DayExport.Kind.ORDER_BOOK != kind)
+        {
+            write(line);
+        }
+        else
+        {
+            // The schema has no report without an order, so the document begins with its first record.
+            write((0 == lineCount ? Auth118Encoder.documentStart(options, day) + '\n' : ",") + line);
+        }
         lineCount++;
     }
 
@@ -105,7 +101,12 @@ final class DayFiles implements AutoCloseable
         {
             return;
         }
+        if (DayExport.Kind.ORDER_BOOK == kind && lineCount > 0)
+        {
+            write(Auth118Encoder.DOCUMENT_END);
+        }
         out.close();
+        final boolean hasOrders = DayExport.Kind.ORDER_RECORDS == kind || DayExport.Kind.ORDER_BOOK == kind;
         final String digest = HexFormat.of().formatHex(out.getMessageDigest().digest());
         Files.move(file(".part"), file(""), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(file(".proof"), """
@@ -118,15 +119,16 @@ final class DayFiles implements AutoCloseable
             events.last=%d
             chain.hash.before=%s
             chain.hash.last=%s
-            """.formatted(file("").getFileName(), digest, lineCount, mic, Long.toUnsignedString(last.chainId), firstSeq,
-            last.eventSeq, Long.toUnsignedString(firstHash), Long.toUnsignedString(last.chainHash)));
+            """.formatted(file("").getFileName(), digest, lineCount, hasOrders ? options.mic() : "",
+            Long.toUnsignedString(last.chainId), firstSeq, last.eventSeq, Long.toUnsignedString(firstHash),
+            Long.toUnsignedString(last.chainHash)) + (hasOrders ? options.proofLines() : ""));
         System.out.println(file("") + ": " + lineCount + " records of events " + firstSeq + " to " + last.eventSeq);
         day = null;
     }
 
     private Path file(final String more)
     {
-        return directory.resolve(kind + '-' + day + ending + more);
+        return directory.resolve(kind.word + '-' + day + kind.ending + more);
     }
 
     @Override

@@ -24,7 +24,8 @@ public final class ExportTool
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_USAGE = 2;
     private static final String USAGE = """
-        Usage: ExportTool trades|order-records|changes CONFIG.properties DIR FROM TO [MIC]
+        Usage: ExportTool trades|order-records|order-book|changes CONFIG.properties DIR FROM TO
+                   [MIC [LEI [CODE=DTI,...]]]
                  write a file for each day from FROM to TO, such as 2026-12-31; days are in UTC
                ExportTool check CONFIG.properties FILE.proof
                  make the same file again from the recorded events, and compare""";
@@ -64,7 +65,7 @@ public final class ExportTool
     private static int run(final String... args) throws Exception
     {
         final DayExport.Kind kind = 0 == args.length ? null : kind(args[0]);
-        if (null != kind && (5 == args.length || 6 == args.length))
+        if (null != kind && args.length >= 5 && args.length <= 8)
         {
             final SettlementConfiguration configuration = SettlementConfiguration.load(Path.of(args[1]));
             final LocalDate from = day("FROM", args[3]);
@@ -78,8 +79,9 @@ public final class ExportTool
             {
                 throw new ConfigurationException("FROM: must not be after today, " + today + ", which " + from + " is");
             }
-            export(configuration, kind, Path.of(args[2]), 6 == args.length ? mic(args[5]) : "XXXX", from, to,
-                Long.MAX_VALUE);
+            final ExportOptions options = ExportOptions.of(args.length > 5 ? mic(args[5]) : "XXXX",
+                args.length > 6 ? args[6] : "", args.length > 7 ? args[7] : "", ExportOptions.FORMAT);
+            export(configuration, kind, Path.of(args[2]), options, from, to, Long.MAX_VALUE);
             return 0;
         }
         if (3 == args.length && "check".equals(args[0]))
@@ -120,12 +122,12 @@ public final class ExportTool
         final SettlementConfiguration configuration,
         final DayExport.Kind kind,
         final Path directory,
-        final String mic,
+        final ExportOptions options,
         final LocalDate from,
         final LocalDate to,
         final long lastSeq) throws Exception
     {
-        try (DayExport export = new DayExport(kind, directory, mic, from, to, lastSeq);
+        try (DayExport export = new DayExport(kind, directory, options, from, to, lastSeq);
             EventHistory history = new EventHistory(configuration))
         {
             history.read(export);
@@ -145,7 +147,7 @@ public final class ExportTool
         final Path again = Files.createTempDirectory("lockstep-export-");
         try
         {
-            export(configuration, kind, again, stated.getProperty("venue.mic"), day, day,
+            export(configuration, kind, again, ExportOptions.of(stated), day, day,
                 Long.parseLong(stated.getProperty("events.last")));
             return compare(proof, again.resolve(proof.getFileName())) &
                 compare(proof.resolveSibling(name), again.resolve(name)) ? 0 : EXIT_FAILED;

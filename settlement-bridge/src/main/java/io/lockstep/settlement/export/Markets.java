@@ -23,9 +23,16 @@ final class Markets
      * @param priceScale    decimals of its prices.
      * @param quantityScale decimals of its quantities.
      * @param quote         code of the asset that prices are in.
+     * @param quoteScale    decimals of that asset.
+     * @param base          code of the asset that is traded.
      */
-    record Instrument(String symbol, int priceScale, int quantityScale, String quote)
+    record Instrument(String symbol, int priceScale, int quantityScale, String quote, int quoteScale, String base)
     {
+        String quoteAmount(final long minorUnits)
+        {
+            return decimal(minorUnits, quoteScale);
+        }
+
         String price(final long mantissa)
         {
             return decimal(mantissa, priceScale);
@@ -44,7 +51,8 @@ final class Markets
         {
             final InstrumentCreatedDecoder created = event.instrument();
             instruments.put(created.instrumentId(), new Instrument(created.symbol(), created.priceScale(),
-                created.quantityScale(), assets.asset(created.quoteAssetId()).code()));
+                created.quantityScale(), asset(created.quoteAssetId()), assets.asset(created.quoteAssetId()).scale(),
+                asset(created.baseAssetId())));
         }
     }
 

@@ -30,11 +30,16 @@ final class OrderFacts
     final long acceptedNs;
     /** Since when it queues at its price. */
     long priorityNs;
+    /** When an iceberg last showed its next part, at the end of the queue. */
+    long requeuedNs;
+    long cumQuoteAmount;
     long price;
     long quantity;
     long leavesQuantity;
     boolean isWaiting;
     boolean isOver;
+    /** The quantity that has been taken from the part which an iceberg shows. */
+    private long takenFromPart;
 
     OrderFacts(final OrderAcceptedDecoder order, final long timeNs, final boolean isWaiting)
     {
@@ -99,5 +104,32 @@ final class OrderFacts
         clientOrderId = order.clientOrderId();
         acceptedNs = timeNs;
         priorityNs = timeNs;
+    }
+
+    /** The quantity that the book shows of this order. */
+    long displayedQuantity()
+    {
+        final boolean rests = TimeInForce.GTC == timeInForce || TimeInForce.GTD == timeInForce;
+        if (!rests || isWaiting || isOver || NONE == price)
+        {
+            return 0;
+        }
+        return NONE == displayQuantity ? leavesQuantity : Math.min(displayQuantity - takenFromPart, leavesQuantity);
+    }
+
+    /** A resting order loses this quantity from the part that it shows. */
+    void takeFromDisplayed(final long taken, final long timeNs)
+    {
+        takenFromPart += taken;
+        if (NONE != displayQuantity && takenFromPart >= displayQuantity && leavesQuantity > 0)
+        {
+            displayAnew();
+            requeuedNs = timeNs;
+        }
+    }
+
+    void displayAnew()
+    {
+        takenFromPart = 0;
     }
 }

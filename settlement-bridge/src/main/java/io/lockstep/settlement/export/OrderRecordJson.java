@@ -7,6 +7,7 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -15,41 +16,32 @@ import java.io.UncheckedIOException;
 /**
  * An order record in JSON, with the element names of the ISO 20022 message for order books, auth.113. Single-threaded.
  */
-final class OrderRecordJson
+final class OrderRecordJson implements OrderRecordEncoder
 {
     private static final JsonFactory JSON = new JsonFactory();
-    /** Records of one event: an order that is replaced and the one in its place, or the two sides of a trade. */
-    private static final int RECORDS_PER_EVENT = 2;
 
     private final String mic;
+    private final boolean isFirstFormat;
     private final Markets markets;
     private JsonGenerator out;
     private Markets.Instrument instrument;
 
-    /**
-     * A fill of an order.
-     *
-     * @param tradeId  of the trade.
-     * @param price    mantissa.
-     * @param quantity mantissa.
-     */
-    record Fill(long tradeId, long price, long quantity)
+    OrderRecordJson(final ExportOptions options, final Markets markets)
     {
-    }
-
-    OrderRecordJson(final String mic, final Markets markets)
-    {
-        this.mic = mic;
+        this.mic = options.mic();
+        this.isFirstFormat = 1 == options.format();
         this.markets = markets;
     }
 
-    String encode(
-        final RecordedEvent event,
-        final int recordInEvent,
-        final OrderFacts order,
-        final String eventType,
-        final Fill fill,
-        final boolean isTaker)
+    @Override
+    public String encodeReject(final long sequence, final long timeNs, final CommandRejectedDecoder reject)
+    {
+        return null;
+    }
+
+    @Override
+    public String encode(
+        final long sequence, final long timeNs, final OrderFacts order, final OrderEvent event, final Fill fill)
     {
         instrument = markets.instrument(order.instrumentId);
         final StringWriter text = new StringWriter(1_024);
@@ -57,7 +49,7 @@ final class OrderRecordJson
         {
             out = generator;
             out.writeStartObject();
-            identification(event, recordInEvent, order, eventType);
+            identification(sequence, timeNs, order, event.auth113);
             out.writeObjectFieldStart("OrdrData");
             out.writeObjectFieldStart("ClntId");
             out.writeObjectFieldStart("Prsn");
@@ -69,7 +61,7 @@ final class OrderRecordJson
             instructions(order);
             if (null != fill)
             {
-                transaction(fill, isTaker);
+                transaction(fill);
             }
             out.writeEndObject();
             out.writeEndObject();
@@ -81,16 +73,15 @@ final class OrderRecordJson
         return text.toString();
     }
 
-    private void identification(
-        final RecordedEvent event, final int recordInEvent, final OrderFacts order, final String eventType)
+    private void identification(final long sequence, final long timeNs, final OrderFacts order, final String eventType)
         throws IOException
     {
-        final long timeNs = event.view().header().clusterTimeNs();
         out.writeObjectFieldStart("OrdrIdData");
         out.writeStringField("OrdrBookId", instrument.symbol());
-        out.writeNumberField("SeqNb", event.view().header().eventSeq() * RECORDS_PER_EVENT + recordInEvent);
+        out.writeNumberField("SeqNb", sequence);
         out.writeObjectFieldStart("Prty");
-        out.writeStringField("TmStmp", Times.text(order.priorityNs));
+        out.writeStringField("TmStmp",
+            Times.text(isFirstFormat ? order.priorityNs : Math.max(order.priorityNs, order.requeuedNs)));
         out.writeEndObject();
         out.writeStringField("TmStmp", Times.text(timeNs));
         out.writeStringField("TradVn", mic);
@@ -109,7 +100,7 @@ final class OrderRecordJson
         out.writeEndObject();
     }
 
-    private static String validity(final TimeInForce timeInForce)
+    static String validity(final TimeInForce timeInForce)
     {
         return switch (timeInForce)
         {
@@ -160,8 +151,8 @@ final class OrderRecordJson
         out.writeStringField("OrdrVldtySts", order.isOver || order.isWaiting ? "INAC" : "ACTI");
         quantity("InitlQty", order.quantity);
         quantity("RmngQty", order.leavesQuantity);
-        quantity("DispdQty", OrderFacts.NONE == order.displayQuantity ? order.leavesQuantity :
-            Math.min(order.displayQuantity, order.leavesQuantity));
+        quantity("DispdQty", !isFirstFormat ? order.displayedQuantity() : OrderFacts.NONE == order.displayQuantity ?
+            order.leavesQuantity : Math.min(order.displayQuantity, order.leavesQuantity));
         out.writeBooleanField("PssvOnlyInd", OrderType.LIMIT_MAKER == order.orderType);
         out.writeBooleanField("SlfExctnPrvntn", SelfTradePrevention.NONE != order.selfTradePrevention);
         out.writeEndObject();
@@ -177,15 +168,15 @@ final class OrderRecordJson
         }
     }
 
-    private void transaction(final Fill fill, final boolean isTaker) throws IOException
+    private void transaction(final Fill fill) throws IOException
     {
         out.writeObjectFieldStart("TxData");
         out.writeObjectFieldStart("TxPric");
-        price("Pric", fill.price);
+        price("Pric", fill.price());
         out.writeEndObject();
-        quantity("TraddQty", fill.quantity);
-        out.writeStringField("PssvOrAggrssvInd", isTaker ? "AGRE" : "PASV");
-        out.writeStringField("TxId", Long.toString(fill.tradeId));
+        quantity("TraddQty", fill.quantity());
+        out.writeStringField("PssvOrAggrssvInd", fill.isTaker() ? "AGRE" : "PASV");
+        out.writeStringField("TxId", Long.toString(fill.tradeId()));
         out.writeEndObject();
     }
 }

@@ -4,9 +4,9 @@ import io.lockstep.client.OrderTypes;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.EventDispatcher;
 import io.lockstep.projection.EventListener;
+import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
-import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
@@ -36,6 +36,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A record for each thing that happens to an order. Keeps the orders that are open. Single-threaded.
@@ -46,17 +47,16 @@ final class OrderRecords implements DayRecords
     private final Markets markets = new Markets();
     private final Long2ObjectHashMap<OrderFacts> open = new Long2ObjectHashMap<>();
     private final List<OrderFacts> over = new ArrayList<>();
-    private final OrderRecordJson json;
+    private final OrderRecordEncoder encoder;
     private RecordedEvent event;
     private Consumer<String> target;
     private int recordInEvent;
+    /** The order that is arriving at the book in this command, or null. */
+    private OrderFacts taker;
 
-    /**
-     * @param mic market identifier code of the venue.
-     */
-    OrderRecords(final String mic)
+    OrderRecords(final Function<Markets, OrderRecordEncoder> encoderFactory)
     {
-        json = new OrderRecordJson(mic, markets);
+        encoder = encoderFactory.apply(markets);
     }
 
     @Override
@@ -73,6 +73,7 @@ final class OrderRecords implements DayRecords
             // Not before: what is left of a hold is given back in an event of its own after the last fill.
             over.forEach((order) -> open.remove(order.orderId));
             over.clear();
+            taker = null;
         }
     }
 
@@ -80,7 +81,7 @@ final class OrderRecords implements DayRecords
     {
         final OrderFacts facts = new OrderFacts(order, timeNs());
         open.put(facts.orderId, facts);
-        write(facts, "NEWO");
+        write(facts, OrderEvent.ACCEPTED);
     }
 
     private void accepted(final OrderAcceptedDecoder order)
@@ -90,8 +91,9 @@ final class OrderRecords implements DayRecords
         if (null == pending)
         {
             final OrderFacts facts = new OrderFacts(order, timeNs(), isConditional);
+            taker = isConditional ? taker : facts;
             open.put(facts.orderId, facts);
-            write(facts, "NEWO");
+            write(facts, OrderEvent.ACCEPTED);
         }
         else if (!isConditional)
         {
@@ -106,9 +108,10 @@ final class OrderRecords implements DayRecords
 
     private void activate(final OrderFacts facts)
     {
+        taker = facts;
         facts.isWaiting = false;
         facts.priorityNs = timeNs();
-        write(facts, "TRIG");
+        write(facts, OrderEvent.ACTIVATED);
     }
 
     private void reduced(final OrderReducedDecoder order)
@@ -116,25 +119,32 @@ final class OrderRecords implements DayRecords
         final OrderFacts facts = open.get(order.orderId());
         facts.quantity = order.quantity();
         facts.leavesQuantity = order.leavesQuantity();
-        write(facts, CloseReason.USER_REQUEST == order.closeReason() ? "CHME" : "CHMO");
+        final boolean isAmended = CloseReason.USER_REQUEST == order.closeReason();
+        if (!isAmended && taker != facts)
+        {
+            facts.takeFromDisplayed(order.reducedQuantity(), timeNs());
+        }
+        write(facts, isAmended ? OrderEvent.AMENDED : OrderEvent.DECREMENTED);
     }
 
     private void moved(final OrderMovedDecoder order)
     {
         final OrderFacts facts = open.get(order.orderId());
+        taker = facts;
+        facts.displayAnew();
         facts.price = order.price();
         facts.priorityNs = timeNs();
-        write(facts, "CHME");
+        write(facts, OrderEvent.AMENDED);
     }
 
     private void replaced(final OrderReplacedDecoder order)
     {
         final OrderFacts old = open.get(order.replacedOrderId());
         finish(old);
-        write(old, "REME");
+        write(old, OrderEvent.REPLACED);
         final OrderFacts facts = new OrderFacts(order, timeNs());
         open.put(facts.orderId, facts);
-        write(facts, "NEWO");
+        write(facts, OrderEvent.ACCEPTED);
     }
 
     private void closed(final OrderClosedDecoder order)
@@ -144,19 +154,21 @@ final class OrderRecords implements DayRecords
         if (!facts.isOver)
         {
             finish(facts);
-            write(facts, OrderStatus.FILLED == order.orderStatus() ? "FILL" : endOf(order.closeReason()));
+            write(facts,
+                OrderStatus.FILLED == order.orderStatus() ? OrderEvent.BUDGET_SPENT : endOf(order.closeReason()));
         }
     }
 
     /** Who ended it: its owner, time and the order's own terms, or the market. */
-    private static String endOf(final CloseReason reason)
+    private static OrderEvent endOf(final CloseReason reason)
     {
         return switch (reason)
         {
-            case USER_REQUEST, MASS_CANCEL, DISCONNECT, REPLACED, COUNTDOWN -> "CAME";
-            case GTD_EXPIRED, IOC_REMAINDER, FOK_NOT_FILLABLE, NO_LIQUIDITY, BUDGET_SPENT, ORDER_LIST -> "EXPI";
-            case SELF_TRADE, INSTRUMENT_STATUS, ACCOUNT_STATUS, PRICE_BAND, INSUFFICIENT_BALANCE, WOULD_TAKE_LIQUIDITY,
-                NOTIONAL -> "CAMO";
+            case USER_REQUEST, MASS_CANCEL, DISCONNECT, REPLACED, COUNTDOWN -> OrderEvent.CANCELLED;
+            case GTD_EXPIRED, IOC_REMAINDER, FOK_NOT_FILLABLE, NO_LIQUIDITY, BUDGET_SPENT, ORDER_LIST ->
+                OrderEvent.EXPIRED;
+            case SELF_TRADE, INSTRUMENT_STATUS, ACCOUNT_STATUS, PRICE_BAND -> OrderEvent.CANCELLED_BY_VENUE;
+            case INSUFFICIENT_BALANCE, WOULD_TAKE_LIQUIDITY, NOTIONAL -> OrderEvent.REJECTED;
             case NONE, NON_REPRESENTABLE, SBE_UNKNOWN, NULL_VAL ->
                 throw new IllegalStateException("an order ended for " + reason + ", which this version does not know");
         };
@@ -164,21 +176,44 @@ final class OrderRecords implements DayRecords
 
     private void trade(final TradeDecoder trade)
     {
-        final OrderRecordJson.Fill fill = new OrderRecordJson.Fill(trade.tradeId(), trade.price(), trade.quantity());
-        fill(trade.buyerOrderId(), trade.buyerLeavesQuantity(), Side.BUY == trade.takerSide(), fill);
-        fill(trade.sellerOrderId(), trade.sellerLeavesQuantity(), Side.SELL == trade.takerSide(), fill);
+        fill(trade, open.get(trade.buyerOrderId()), trade.buyerLeavesQuantity());
+        fill(trade, open.get(trade.sellerOrderId()), trade.sellerLeavesQuantity());
     }
 
-    private void fill(
-        final long orderId, final long leavesQuantity, final boolean isTaker, final OrderRecordJson.Fill fill)
+    private void fill(final TradeDecoder trade, final OrderFacts facts, final long leavesQuantity)
     {
-        final OrderFacts facts = open.get(orderId);
+        final boolean isTaker = facts.side == trade.takerSide();
         facts.leavesQuantity = leavesQuantity;
+        facts.cumQuoteAmount += trade.quoteAmount();
+        if (isTaker || Bool.TRUE == trade.auction())
+        {
+            facts.displayAnew();
+        }
+        else
+        {
+            facts.takeFromDisplayed(trade.quantity(), timeNs());
+        }
         if (0 == leavesQuantity)
         {
             finish(facts);
         }
-        target.accept(json.encode(event, recordInEvent++, facts, 0 == leavesQuantity ? "FILL" : "PARF", fill, isTaker));
+        target.accept(encoder.encode(nextSequence(), timeNs(), facts,
+            0 == leavesQuantity ? OrderEvent.FILLED : OrderEvent.PARTLY_FILLED,
+            new OrderRecordEncoder.Fill(trade.tradeId(), trade.price(), trade.quantity(), isTaker)));
+    }
+
+    private void rejected(final CommandRejectedDecoder reject)
+    {
+        final String line = encoder.encodeReject(nextSequence(), timeNs(), reject);
+        if (null != line)
+        {
+            target.accept(line);
+        }
+    }
+
+    private long nextSequence()
+    {
+        return event.view().header().eventSeq() * OrderRecordEncoder.RECORDS_PER_EVENT + recordInEvent++;
     }
 
     private void finish(final OrderFacts order)
@@ -187,9 +222,9 @@ final class OrderRecords implements DayRecords
         over.add(order);
     }
 
-    private void write(final OrderFacts order, final String eventType)
+    private void write(final OrderFacts order, final OrderEvent type)
     {
-        target.accept(json.encode(event, recordInEvent++, order, eventType, null, false));
+        target.accept(encoder.encode(nextSequence(), timeNs(), order, type, null));
     }
 
     private long timeNs()
@@ -247,6 +282,12 @@ final class OrderRecords implements DayRecords
             trade(decoder);
         }
 
+        @Override
+        public void onCommandRejected(final CommandRejectedDecoder decoder)
+        {
+            rejected(decoder);
+        }
+
         // The other events have no order record.
 
         @Override
@@ -271,11 +312,6 @@ final class OrderRecords implements DayRecords
 
         @Override
         public void onBalanceChanged(final BalanceChangedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onCommandRejected(final CommandRejectedDecoder decoder)
         {
         }
 

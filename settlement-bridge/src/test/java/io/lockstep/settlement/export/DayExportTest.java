@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.sbe.client.CreateAccountDecoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.settlement.Attributions;
 import io.lockstep.settlement.ConfigurationException;
 import io.lockstep.settlement.EventStreamFixture;
@@ -27,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -44,13 +48,14 @@ class DayExportTest
 
     @TempDir
     private Path directory;
+    private ExportOptions options = ExportOptions.of("LOCK", "", "", ExportOptions.FORMAT);
 
     private void export(
         final DayExport.Kind kind, final List<SettlementEvent> events, final LocalDate from, final LocalDate to)
         throws IOException
     {
         final RecordedEvent recorded = new RecordedEvent();
-        try (DayExport export = new DayExport(kind, directory, "LOCK", from, to, Long.MAX_VALUE))
+        try (DayExport export = new DayExport(kind, directory, options, from, to, Long.MAX_VALUE))
         {
             for (final SettlementEvent event : events)
             {
@@ -106,6 +111,124 @@ class DayExportTest
         assertEquals(List.of(seller + " NEWO", seller + " CHME", buyer + " NEWO", buyer + " PARF", seller + " PARF",
             seller + " CAME", working + " NEWO", (working + 1) + " NEWO", (working + 1) + " TRIG"),
             told.stream().map((text) -> text.substring(0, text.lastIndexOf(' '))).toList());
+    }
+
+    /** A part of 2 is taken in two fills, by self-trade prevention, and shown anew after a move and an auction. */
+    private static List<SettlementEvent> iceberg()
+    {
+        final EventStreamFixture stream = new EventStreamFixture().begin().account(1001).account(1002);
+        final long buy = stream.order(1002, Side.BUY, 5_000_000, 100);
+        final long sell = stream.more().iceberg(1001, Side.SELL, 5_000_000, 12, 2);
+        stream.trade(buy, sell, 5_000_000, 1, Side.SELL);
+        stream.trade(buy, sell, 5_000_000, 1, Side.BUY);
+        stream.trade(buy, sell, 5_000_000, 1, Side.BUY);
+        stream.reduce(sell, 1, CloseReason.SELF_TRADE).reduce(sell, 1, CloseReason.USER_REQUEST).move(sell, 4_999_999);
+        stream.trade(buy, sell, 5_000_000, 1, Side.BUY, true);
+        return stream.cancel(sell).events();
+    }
+
+    private List<JsonNode> orderRecords(final List<SettlementEvent> events) throws IOException
+    {
+        export(DayExport.Kind.ORDER_RECORDS, events, DAY, DAY);
+        return new ObjectMapper().readerFor(JsonNode.class)
+            .<JsonNode>readValues(directory.resolve("order-records-" + DAY + ".jsonl").toFile()).readAll();
+    }
+
+    private JsonNode orderBook(final List<SettlementEvent> events) throws IOException
+    {
+        export(DayExport.Kind.ORDER_BOOK, events, DAY, DAY);
+        return new ObjectMapper().readTree(directory.resolve("order-book-" + DAY + ".json").toFile())
+            .at("/Document/CrptAsstOrdrBookRpt");
+    }
+
+    /** One element of each record of the second order. */
+    private static List<String> ofIceberg(final Iterable<JsonNode> records, final String pointer)
+    {
+        final List<String> values = new ArrayList<>();
+        for (final JsonNode record : records)
+        {
+            if ("2".equals(record.at("/OrdrIdData/OrdrId").asText()))
+            {
+                values.add(record.at(pointer).asText().replace("0.00000", ""));
+            }
+        }
+        return values;
+    }
+
+    @Test
+    void shouldGiveTheDisplayedQuantityAndPriorityThatTheBookHas() throws IOException
+    {
+        final List<String> displayed = List.of("2", "2", "1", "2", "1", "1", "2", "2", "0");
+        final List<JsonNode> records = orderRecords(iceberg());
+        assertEquals(displayed, ofIceberg(records, "/OrdrData/InstrData/DispdQty/Unit"));
+        assertEquals(displayed,
+            ofIceberg(orderBook(iceberg()).at("/OrdrRpt/New/Ordr"), "/OrdrData/InstrData/DispdQty/DgtlTknQty/Unit"));
+
+        final List<String> times = ofIceberg(records, "/OrdrIdData/TmStmp");
+        assertEquals(Stream.of(0, 0, 0, 3, 3, 3, 6, 6, 6).map(times::get).toList(),
+            ofIceberg(records, "/OrdrIdData/Prty/TmStmp"));
+    }
+
+    @Test
+    void shouldReproduceTheRecordsOfAProofWithoutAFormat() throws IOException
+    {
+        final Path proof = directory.resolve("order-records-" + DAY + ".jsonl.proof");
+        orderRecords(iceberg());
+        final Properties stated = ExportTool.read(proof);
+        assertEquals(options, ExportOptions.of(stated));
+
+        stated.remove("format");
+        options = ExportOptions.of(stated);
+        assertEquals(List.of("2"),
+            ofIceberg(orderRecords(iceberg()), "/OrdrData/InstrData/DispdQty/Unit").stream().distinct().toList());
+        assertEquals(stated.keySet(), ExportTool.read(proof).keySet());
+    }
+
+    @Test
+    void shouldWriteOneAuth118DocumentADay() throws IOException
+    {
+        options = ExportOptions.of("LOCK", "ABCDEFGHIJKLMNOPQR12", "BTC=BCD123456", ExportOptions.FORMAT);
+        final JsonNode report = orderBook(iceberg());
+        assertEquals(options,
+            ExportOptions.of(ExportTool.read(directory.resolve("order-book-" + DAY + ".json.proof"))));
+        assertEquals("ABCDEFGHIJKLMNOPQR12", report.at("/RptHdr/RptgNtty/LEI").textValue());
+        assertEquals(DAY.toString(), report.at("/RptHdr/RptgPrd/Dt").textValue());
+
+        final JsonNode records = report.at("/OrdrRpt/New/Ordr");
+        assertEquals(List.of("NEWO", "PARF", "PARF", "PARF", "REMA", "REME", "REME", "PARF", "CAME"),
+            ofIceberg(records, "/OrdrIdData/EvtTp/Cd"));
+        Map.of("/OrdrIdData/VldtyPrd/VldtyPrdCd", "GTSV", "/OrdrIdData/CrptAsst/DgtlTknIdr/DTI", "BCD123456",
+            "/OrdrIdData/SeqNb", "16", "/OrdrData/Clnt/AltrnId/Id", "1001", "/OrdrData/InstrData/PssvOnlyInd", "false",
+            "/OrdrData/OrdrPrics/LmtPric/DgtlTknPric/DgtlTknQty/Unit", "50000.00",
+            "/OrdrData/OrdrPrics/LmtPric/DgtlTknPric/DgtlTknQty/Idr/DTIShrtNm", "USDT",
+            "/OrdrData/OrdrPrics/StopPric/NoPric/Pdg", "NOAP")
+            .forEach((pointer, value) -> assertEquals(value, records.get(1).at(pointer).textValue(), pointer));
+
+        export(DayExport.Kind.ORDER_BOOK, iceberg(), DAY.plusDays(1), DAY.plusDays(1));
+        assertEquals(List.of(), lines("order-book-" + DAY.plusDays(1) + ".json"));
+    }
+
+    @Test
+    void shouldReportARejectedOrderButNoOtherRejectedCommand() throws IOException
+    {
+        final List<SettlementEvent> events = new EventStreamFixture().begin().reject(1001).reject(1002).events();
+        new CommandRejectedEncoder().wrap(events.get(events.size() - 1).buffer(), MessageHeaderEncoder.ENCODED_LENGTH)
+            .refTemplateId(NewOrderDecoder.TEMPLATE_ID);
+
+        final JsonNode records = orderBook(events).at("/OrdrRpt/New/Ordr");
+        assertEquals(1, records.size());
+        assertEquals("REMO", records.at("/0/OrdrIdData/EvtTp/Cd").textValue());
+        assertEquals("1002", records.at("/0/OrdrData/Clnt/AltrnId/Id").textValue());
+        assertEquals(List.of(), orderRecords(events));
+    }
+
+    @Test
+    void shouldRejectIdentifiersThatTheSchemaForbids()
+    {
+        assertTrue(assertThrows(ConfigurationException.class, () -> ExportOptions.of("LOCK", "short", "", 2))
+            .getMessage().matches("LEI: must be .*, not short"));
+        assertTrue(assertThrows(ConfigurationException.class, () -> ExportOptions.of("LOCK", "", "BTC=AEIOU1234", 2))
+            .getMessage().matches("DTI: must be .*, not BTC=AEIOU1234"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,8 +31,8 @@ public final class ExportCommand extends SettlementTool
     private InstanceOption instanceOption;
 
     @Parameters(index = "0", paramLabel = "WHAT",
-        description = "trades: CSV. order-records: JSON, a record a line. changes: who did what and why, in JSON. " +
-            "check: make a file again and compare.")
+        description = "trades: CSV. order-records: JSON, a record a line. order-book: the same as a document of " +
+            "ISO 20022 auth.118. changes: who did what and why, in JSON. check: make a file again and compare.")
     private String what;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "For check: the .proof of the file.")
@@ -51,6 +52,13 @@ public final class ExportCommand extends SettlementTool
         description = "Market identifier code of the venue. Default: ${DEFAULT-VALUE}")
     private String mic;
 
+    @Option(names = "--lei", paramLabel = "CODE", description = "For order-book: the LEI of the venue's operator.")
+    private String lei = "";
+
+    @Option(names = "--dti", paramLabel = "ASSET=DTI", split = ",",
+        description = "For order-book: the digital token identifier of an asset. Several: with commas.")
+    private List<String> dtis = List.of();
+
     ExportCommand()
     {
     }
@@ -68,12 +76,12 @@ public final class ExportCommand extends SettlementTool
             }
             return run(tool, what, configuration(instance), proof.toAbsolutePath().toString());
         }
-        if (!what.matches("trades|order-records|changes"))
+        if (!what.matches("trades|order-records|order-book|changes"))
         {
-            throw new CommandFailure("WHAT: must be trades, order-records, changes or check, not " + what);
+            throw new CommandFailure("WHAT: must be trades, order-records, order-book, changes or check, not " + what);
         }
         final LocalDate first = null == from ? LocalDate.now(ZoneOffset.UTC) : from;
         return run(tool, what, configuration(instance), out.toAbsolutePath().toString(), first.toString(),
-            (null == to ? first : to).toString(), mic);
+            (null == to ? first : to).toString(), mic, lei, String.join(",", dtis));
     }
 }

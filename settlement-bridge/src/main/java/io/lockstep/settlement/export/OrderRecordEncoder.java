@@ -1,0 +1,21 @@
+package io.lockstep.settlement.export;
+
+import io.lockstep.sbe.event.CommandRejectedDecoder;
+
+/** Encodes one order record as one line of JSON. */
+interface OrderRecordEncoder
+{
+    /** An event has at most two records: both sides of a trade, or an order and its replacement. */
+    int RECORDS_PER_EVENT = 2;
+
+    /** One order's side of a trade. Price and quantity are mantissas. */
+    record Fill(long tradeId, long price, long quantity, boolean isTaker)
+    {
+    }
+
+    /** {@code fill} is null unless the order has traded. */
+    String encode(long sequence, long timeNs, OrderFacts order, OrderEvent event, Fill fill);
+
+    /** Null when this kind of record leaves the reject out. */
+    String encodeReject(long sequence, long timeNs, CommandRejectedDecoder reject);
+}
