@@ -15,7 +15,9 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -46,10 +48,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -366,6 +370,47 @@ class BalanceOperationsTest
         awaitAnswers(places.size());
 
         assertEquals(Set.copyOf(places), answers.keySet());
+    }
+
+    @Test
+    void shouldRememberAnswersBeyondAShorterBatchOfTheNextSession() throws Exception
+    {
+        final TopicPartition source = new TopicPartition(TOPIC, 1);
+        final List<ConsumerRecord<byte[], byte[]>> records = IntStream.range(0, 10)
+            .mapToObj((offset) -> new ConsumerRecord<>(TOPIC, 1, offset, new byte[1], new byte[1])).toList();
+        try (KafkaConsumer<byte[], byte[]> group =
+            new KafkaConsumer<>(KafkaClients.groupSettings(configuration, "lockstep-balance-operations")))
+        {
+            failAt = FailPoint.ANSWERS_DURABLE;
+            failCountdown = 1;
+            assertThrows(IllegalStateException.class, () -> answerInANewSession(group, source, records));
+            assertEquals(0, answerInANewSession(group, source, records.subList(0, 4)));
+            assertEquals(0, answerInANewSession(group, source, records.subList(4, 10)));
+            assertEquals(new OffsetAndMetadata(10), group.committed(Set.of(source)).get(source));
+        }
+    }
+
+    /** Returns the number of answers that it wrote. */
+    private int answerInANewSession(
+        final KafkaConsumer<byte[], byte[]> group,
+        final TopicPartition source,
+        final List<ConsumerRecord<byte[], byte[]>> records) throws Exception
+    {
+        try (AnswerWriter writer = new AnswerWriter(configuration, group, System.out::println, this::onFailPoint))
+        {
+            writer.onAssigned(source, group.committed(Set.of(source)).get(source));
+            final List<AnswerWriter.Answer> missing = new ArrayList<>();
+            for (final ConsumerRecord<byte[], byte[]> record : records)
+            {
+                if (!writer.isAnswered(source, record.offset()))
+                {
+                    missing.add(new AnswerWriter.Answer(record, record.key(), record.value()));
+                }
+            }
+            final OffsetAndMetadata next = new OffsetAndMetadata(records.get(records.size() - 1).offset() + 1);
+            writer.write(new ConsumerRecords<>(Map.of(source, records), Map.of(source, next)), missing);
+            return missing.size();
+        }
     }
 
     /** Operations are applied and not answered, or answered and not committed. The money is what the answers say. */
