@@ -36,7 +36,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     private final Admin admin;
     /** Sees the topics as a reader with Kafka's defaults does. */
     private final KafkaConsumer<byte[], byte[]> consumer;
-    /** For the operations and their answers, which are written in transactions. */
+    /** For the operations, and the answers of earlier releases, which may be written in transactions. */
     private final KafkaConsumer<byte[], byte[]> committedConsumer;
     private final Duration timeout;
 

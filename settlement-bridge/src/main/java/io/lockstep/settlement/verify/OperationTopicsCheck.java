@@ -26,6 +26,7 @@ final class OperationTopicsCheck
     private static final Set<String> DEPOSIT_TYPES = Set.of("transferin", "transfer_in", "deposit");
     private static final Set<String> REJECT_CODES = Arrays.stream(RejectCode.values())
         .filter((code) -> RejectCode.NONE != code).map(Enum::name).collect(Collectors.toSet());
+    private static final String SOURCE_HEADER = "source";
     private static final String DEPOSIT = "TransferIn";
     private static final String WITHDRAWAL = "TransferOut";
     private static final long UNANSWERED = 0;
@@ -90,7 +91,9 @@ final class OperationTopicsCheck
             answer.fail("value", "is no JSON object");
             return;
         }
-        answer.expectHeaders(Map.of());
+        // Answers of earlier releases have no header.
+        answer.expectHeaders(null == stored.headers().lastHeader(SOURCE_HEADER) ? Map.of() :
+            Map.of(SOURCE_HEADER, answer.number("partition") + "@" + answer.number("offset")));
         answer.expectNoFieldsBut(FIELDS);
         checkVerdict(answer);
 

@@ -7,6 +7,11 @@ import io.lockstep.settlement.kafka.EmbeddedKafka;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.TopicProvisioner;
 import io.lockstep.settlement.operations.BalanceOperations.FailPoint;
+import io.lockstep.settlement.verify.Check;
+import io.lockstep.settlement.verify.EventModel;
+import io.lockstep.settlement.verify.KafkaCheck;
+import io.lockstep.settlement.verify.KafkaReader;
+import io.lockstep.settlement.verify.StreamCheck;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestPrincipals;
 import org.agrona.CloseHelper;
@@ -146,6 +151,18 @@ class BalanceOperationsTest
                 }
             });
         }
+    }
+
+    private static void assertVerifyAcceptsTheAnswers()
+    {
+        final KafkaCheck topics = new KafkaCheck(new StreamCheck("no events"), new EventModel());
+        try (KafkaReader reader = new KafkaReader(configuration))
+        {
+            reader.read(topics);
+        }
+        final List<String> lines = topics.finish().stream().map(Check::line).toList();
+        assertEquals(2, lines.stream().filter((line) -> line.startsWith("ok    kafka " + TOPIC)).count(),
+            lines::toString);
     }
 
     private static String send(final int partition, final String value) throws Exception
@@ -292,6 +309,7 @@ class BalanceOperationsTest
         assertEquals(Long.MAX_VALUE, exchange.available(LAST_USER, 4096));
         assertEquals(3, counts.applied());
         assertEquals(expected.size() - 2, counts.refused());
+        assertVerifyAcceptsTheAnswers();
     }
 
     @Test
@@ -318,6 +336,7 @@ class BalanceOperationsTest
         codes.forEach((place, code) -> assertEquals(code, field(answers.get(place), "code"), answers.get(place)));
         assertEquals(5, exchange.available(9, 1));
         assertTrue(largestAnswerBytes < 2_048, "an answer of " + largestAnswerBytes + " bytes");
+        assertVerifyAcceptsTheAnswers();
     }
 
     @Test

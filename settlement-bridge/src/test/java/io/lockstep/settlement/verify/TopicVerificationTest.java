@@ -243,6 +243,9 @@ class TopicVerificationTest
                     json.put("event_seq", json.get("event_seq").asLong() - ("event_seq".equals(field) ? 2 : 0)))));
             }
         });
+        topics.messages(RESULTS).get(1).headers.put("source", "0@1");
+        assertEquals(List.of(), findings());
+        assertNamed(RESULTS, 1, "header source", (message) -> message.headers.put("source", "0@2"));
         assertNamed(RESULTS, 1, "field code", changing("code"));
 
         changing("amount_raw").accept(topics.messages(RESULTS).get(1));
