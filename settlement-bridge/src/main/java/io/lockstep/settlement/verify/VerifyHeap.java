@@ -10,9 +10,9 @@ final class VerifyHeap
     private static final int MIB_SHIFT = 20;
     /** What balances, open orders and the stores' clients take. */
     private static final long FIXED = 64L << MIB_SHIFT;
-    private static final long LEAST_RANGE = 16L << MIB_SHIFT;
-    /** A stream of nothing but trades takes two and a half bytes a byte; the collector needs room beside them. */
-    private static final int HEAP_PER_BYTE = 4;
+    private static final long LEAST_RANGE = 10L << MIB_SHIFT;
+    /** A stream of nothing but trades takes 3.6 bytes a byte; the comparison and the collector need the rest. */
+    private static final int HEAP_PER_BYTE = 6;
 
     private VerifyHeap()
     {

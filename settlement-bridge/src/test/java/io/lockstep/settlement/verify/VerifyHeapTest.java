@@ -13,9 +13,9 @@ class VerifyHeapTest
     @Test
     void shouldTakeAsMuchAtATimeAsFits()
     {
-        assertEquals(1_008 * MIB, VerifyHeap.rangeBytes(4_096 * MIB));
-        assertEquals("a heap of 127 MiB is too small; set LOCKSTEP_VERIFY_HEAP=129m, or -Xmx129m, at least",
-            assertThrows(ConfigurationException.class, () -> VerifyHeap.rangeBytes(127 * MIB)).getMessage());
-        assertEquals(16 * MIB, VerifyHeap.rangeBytes(128 * MIB));
+        assertEquals(672 * MIB, VerifyHeap.rangeBytes(4_096 * MIB));
+        assertEquals("a heap of 123 MiB is too small; set LOCKSTEP_VERIFY_HEAP=125m, or -Xmx125m, at least",
+            assertThrows(ConfigurationException.class, () -> VerifyHeap.rangeBytes(123 * MIB)).getMessage());
+        assertEquals(10 * MIB, VerifyHeap.rangeBytes(124 * MIB));
     }
 }
