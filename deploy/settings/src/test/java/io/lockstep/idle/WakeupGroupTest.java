@@ -17,7 +17,6 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -32,13 +31,14 @@ class WakeupGroupTest
     private static final int STREAM_ID = 7;
     private static final int MESSAGE_LENGTH = 256;
 
-    private final AtomicInteger datagramsToDrop = new AtomicInteger();
     private final Host sender = new Host();
     private final Host receiver = new Host();
     private final Subscription subscription =
         receiver.aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM_ID);
     private final String channel = "aeron:udp?term-length=64k|endpoint=" + subscription.resolvedEndpoint();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
+    private volatile boolean isLosingFirstMessage;
+    private volatile boolean hasLostFirstMessage;
     private int receivedCount;
 
     private final class Host implements AutoCloseable
@@ -54,9 +54,14 @@ class WakeupGroupTest
                     @Override
                     public int send(final ByteBuffer buffer)
                     {
-                        final boolean isMessage = buffer.remaining() > DataHeaderFlyweight.HEADER_LENGTH * 2;
-                        return isMessage && datagramsToDrop.getAndDecrement() > 0 ?
-                            buffer.remaining() : super.send(buffer);
+                        final boolean isFirst = buffer.remaining() > MESSAGE_LENGTH &&
+                            0 == buffer.getInt(buffer.position() + DataHeaderFlyweight.HEADER_LENGTH);
+                        if (isFirst && isLosingFirstMessage)
+                        {
+                            hasLostFirstMessage = true;
+                            return buffer.remaining();
+                        }
+                        return super.send(buffer);
                     }
                 }));
         private final Aeron aeron = group.connect(clientContext());
@@ -118,13 +123,15 @@ class WakeupGroupTest
     }
 
     @Test
-    void shouldRecoverALostDatagram()
+    void shouldPollUntilALostDatagramIsRetransmitted()
     {
         final Publication publication = connectAndSleep();
-        datagramsToDrop.set(1);
+        isLosingFirstMessage = true;
         offer(publication, 0);
-        await(() -> 0 == datagramsToDrop.get());
+        await(() -> hasLostFirstMessage);
         offer(publication, 1);
+        await(receiver.group::isPolling);
+        isLosingFirstMessage = false;
         receive(2);
         assertEquals(2, receivedCount);
     }
