@@ -90,10 +90,19 @@ class CqlSinkTest
         }
     }
 
+    /** The sink creates the keyspace, reads its sums back and is verified across ScyllaDB's empty pages. */
     @Test
     void shouldWriteAllRowsAndResumeFromItsProgress() throws Exception
     {
-        final SettlementConfiguration configuration = configuration("resume");
+        try (ScyllaProxy proxy = new ScyllaProxy(cassandra, new ScyllaDialect(ScyllaDialect.Release.V2026_2)))
+        {
+            writeAndResume(
+                TestConfiguration.with("cql.contact", proxy.contact(), "cql.keyspace", "resume", "cql.sync.ms", "0"));
+        }
+    }
+
+    private void writeAndResume(final SettlementConfiguration configuration) throws Exception
+    {
         try (CqlSink sink = new CqlSink(configuration, status, "test"))
         {
             assertEquals(SinkPosition.EMPTY, sink.open());
@@ -105,6 +114,7 @@ class CqlSinkTest
             assertEquals(SinkPosition.after(events.get(1_999)), sink.open());
             write(sink, 1_500, events.size());
         }
+        assertEquals(List.of(), broken(configuration));
         final List<Row> rows = List.copyOf(new RowMapper().map(events));
         for (final Table table : List.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS,
             Table.DEPOSITS_AND_WITHDRAWALS, Table.SETTLED_TRADES, Table.USER_TRADES, Table.BALANCE_LEDGER,
@@ -112,7 +122,7 @@ class CqlSinkTest
             Table.FEES, Table.ORDER_LISTS, Table.TRAILING_STOPS))
         {
             assertEquals(rows.stream().filter((row) -> row.table() == table).count(),
-                count(configuration, table.cqlName()), table.cqlName());
+                count(configuration("resume"), table.cqlName()), table.cqlName());
         }
     }
 

@@ -145,11 +145,11 @@ public final class SettlementCommand implements Runnable
     }
 
     @Command(name = "rebuild-db", mixinStandardHelpOptions = true,
-        description = "Drop the keyspace and fill it again from the first event on.")
+        description = "Drop the bridge's tables and fill them again from the first event on.")
     int rebuildDb(@Mixin final InstanceOption instanceOption, @Mixin final Confirmation confirmation)
     {
         final Instance instance = existing(instanceOption);
-        requireYes(confirmation, "drop the keyspace of " + instance.dir() + " and fill it again");
+        requireYes(confirmation, "drop the tables of " + instance.dir() + " and fill them again");
         return order(instance, CQL, "rebuild", "");
     }
 
