@@ -59,6 +59,8 @@ final class CapacityBench implements Callable<Integer>
     private static final int PRICE_LEVELS = 1_000;
     private static final long WEALTH = 1_000_000_000_000L;
     private static final int BATCH_COMMANDS = 5_000;
+    private static final int PROGRESS_COMMANDS = 500_000;
+    private static final long SAVE_WAIT_MS = TimeUnit.MINUTES.toMillis(2);
     private static final int PROBE_ORDERS = 200;
     private static final long PROBE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final String SYMBOL = "A0_USD";
@@ -130,8 +132,11 @@ final class CapacityBench implements Callable<Integer>
 
         final Path modelFile = instance.data(Instance.GATEWAY).resolve("read-model");
         final long filledMs = System.currentTimeMillis();
-        trade("until the model file is saved", () -> modelFile.toFile().lastModified() > filledMs);
-        say("model file: %,d MB", modelFile.toFile().length() >> 20);
+        final BooleanSupplier isSaved = () -> modelFile.toFile().lastModified() > filledMs;
+        // The pause between two saves grows with the model. A crash does not wait for it either.
+        trade("before the kill", () -> isSaved.getAsBoolean() || System.currentTimeMillis() - filledMs > SAVE_WAIT_MS);
+        say("model file: %,d MB, saved %s the last order of the fill", modelFile.toFile().length() >> 20,
+            isSaved.getAsBoolean() ? "after" : "before");
 
         exchange.supervisor().kill(Instance.GATEWAY);
         restart(exchange);
@@ -172,7 +177,7 @@ final class CapacityBench implements Callable<Integer>
         return order % accounts % markets;
     }
 
-    private static void send(
+    private void send(
         final BlockingClient client, final int count, final IntFunction<ToLongFunction<ExchangeClient>> command)
     {
         for (int first = 0; first < count; first += BATCH_COMMANDS)
@@ -180,6 +185,10 @@ final class CapacityBench implements Callable<Integer>
             final int end = Math.min(count, first + BATCH_COMMANDS);
             final int applied = client.sendAll(IntStream.range(first, end).mapToObj(command).toList());
             require(end - first == applied, "the cluster applied " + applied + " of commands " + first + " to " + end);
+            if (0 == end % PROGRESS_COMMANDS)
+            {
+                spec.commandLine().getErr().printf(Locale.ROOT, "  %,d of %,d commands%n", end, count);
+            }
         }
     }
 
