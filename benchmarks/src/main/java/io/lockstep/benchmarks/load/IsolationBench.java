@@ -34,6 +34,7 @@ public final class IsolationBench implements Callable<Integer>
 {
     private static final Map<String, String> DEFAULTS = Map.of(
         "--transport", "http", "--rate", "250", "--duration", "10", "--warm-up", "0", "--accounts", "2");
+    private static final int WARM_UP_S = 15;
     private static final int MAX_FILLS = 1_000_000;
     private static final double MILLI_NS = 1_000_000;
 
@@ -105,7 +106,11 @@ public final class IsolationBench implements Callable<Integer>
         {
             session.open();
             // Every path is compiled before one is measured.
+            final long durationS = options.durationS;
+            options.durationS = Math.min(durationS, WARM_UP_S);
             measure(new Scenario("warm-up", true, true), session, sweeps);
+            options.durationS = durationS;
+            sweeps.endWarmUp();
             faults.clear();
             for (int round = 1; round <= rounds; round++)
             {
@@ -116,6 +121,10 @@ public final class IsolationBench implements Callable<Integer>
                 }
             }
             print(scenarios, sweeps.reports());
+            if (0 == scenarios.get(2).sweeps)
+            {
+                faults.add("no large order was placed");
+            }
         }
         finally
         {
@@ -175,14 +184,16 @@ public final class IsolationBench implements Callable<Integer>
     private void print(final List<Scenario> scenarios, final long reports)
     {
         System.out.println("| " + options.rate + " orders/s, while the other user sends | p50, ms | p99, ms | " +
-            "p99 to alone | rejected | bad requests/s | large orders |\n|---|---|---|---|---|---|---|");
+            "p99 to alone | slowest, ms | rejected | bad requests/s | large orders |\n" +
+            "|---|---|---|---|---|---|---|---|");
         final double aloneNs = scenarios.get(0).answers.getValueAtPercentile(99);
         for (final Scenario scenario : scenarios)
         {
             final long p99Ns = scenario.answers.getValueAtPercentile(99);
-            System.out.printf(Locale.ROOT, "| %s | %.1f | %.1f | %.2f | %,d | %,d | %,d |%n", scenario.name,
+            System.out.printf(Locale.ROOT, "| %s | %.1f | %.1f | %.2f | %.0f | %,d | %,d | %,d |%n", scenario.name,
                 scenario.answers.getValueAtPercentile(50) / MILLI_NS, p99Ns / MILLI_NS, p99Ns / aloneNs,
-                scenario.rejected, scenario.badRequests / (rounds * (options.warmUpS + options.durationS)),
+                scenario.answers.getMaxValue() / MILLI_NS, scenario.rejected,
+                scenario.badRequests / (rounds * (options.warmUpS + options.durationS)),
                 scenario.sweeps);
         }
         System.out.printf(

@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Fills a market of its own with icebergs and takes them all with one order, again and again. The taker reads its
- * account stream.
+ * Fills a market of its own with icebergs and takes them all with one order, as often as the gateway allows. The
+ * taker reads its account stream.
  */
 final class SweepFlood implements AutoCloseable
 {
@@ -30,30 +31,38 @@ final class SweepFlood implements AutoCloseable
     private static final String SYMBOL = "SWEEP";
     private static final int BATCH_ORDERS = 20;
     private static final int FUNDED_ORDERS = 10_000_000;
+    private static final long RETRY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CONNECT_TIMEOUT_S = 10;
 
     private final EventLoopGroup group = WebSocketClients.threads(1);
     private final LongAdder reports = new LongAdder();
     private final GatewaySetup accounts;
     private final RequestSigner maker;
-    private final RequestSigner taker;
     private final URI url;
     private final int icebergs;
+    private RequestSigner taker;
     private int resting;
 
-    /** Uses the two accounts behind those of the options. */
+    /** Uses the three accounts behind those of the options. */
     SweepFlood(final LoadOptions options, final int fills)
     {
         url = options.gatewayUrl;
         icebergs = fills / ICEBERG_PARTS;
         accounts = new GatewaySetup(
             url, ApiKey.read(options.adminKeyFile), ApiKey.read(options.cashierKeyFile), null,
-            options.firstAccountId + options.accounts, 2);
+            options.firstAccountId + options.accounts, 3);
         accounts.create();
         accounts.createInstrument(INSTRUMENT_ID, SYMBOL);
         accounts.fund("sweep" + System.currentTimeMillis(), FUNDED_ORDERS);
         maker = new RequestSigner(accounts.keys().get(0));
         taker = new RequestSigner(accounts.keys().get(1));
+    }
+
+    /** Goes on with a taker that has not used its limit on fills. */
+    void endWarmUp()
+    {
+        taker = new RequestSigner(accounts.keys().get(2));
+        reports.reset();
     }
 
     /** Fill the book now, so that a run begins with its first sweep. */
@@ -87,7 +96,12 @@ final class SweepFlood implements AutoCloseable
             {
                 // The gateway drops a reader that falls too far behind.
                 stream = null != stream && stream.isActive() ? stream : subscribe();
-                final String status = accounts.post(taker, "/api/v3/order", order("BUY", resting)).get("status");
+                final String status = sweep();
+                if (null == status)
+                {
+                    LockSupport.parkNanos(RETRY_PAUSE_NS);
+                    continue;
+                }
                 if (!"FILLED".equals(status))
                 {
                     throw new IOException("the sweep is " + status);
@@ -103,6 +117,23 @@ final class SweepFlood implements AutoCloseable
             {
                 stream.close();
             }
+        }
+    }
+
+    /** Returns the order's status, or null while the gateway's limit on fills rejects it. */
+    private String sweep()
+    {
+        try
+        {
+            return accounts.post(taker, "/api/v3/order", order("BUY", resting)).get("status");
+        }
+        catch (final SetupFailure ex)
+        {
+            if (ex.getMessage().contains("code=-1015"))
+            {
+                return null;
+            }
+            throw ex;
         }
     }
 

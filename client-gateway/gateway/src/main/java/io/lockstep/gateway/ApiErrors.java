@@ -401,4 +401,13 @@ public final class ApiErrors
             "long queries have taken more than 1/" + share + " of the read model's time; wait " + seconds + " s", null)
             .retryAfter(seconds);
     }
+
+    /** An account's large orders have had more fills than it may. */
+    public static ApiException tooManyFills(final long fillsPerSecond, final int freeFills, final long seconds)
+    {
+        return new ApiException(
+            429, -1015, "Too many new orders.",
+            "the limit is " + fillsPerSecond + " fills a second beyond the first " + freeFills + " of each order; " +
+            "wait " + seconds + " s; nothing was sent", null).retryAfter(seconds);
+    }
 }

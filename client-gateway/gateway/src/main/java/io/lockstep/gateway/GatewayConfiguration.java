@@ -54,6 +54,9 @@ public final class GatewayConfiguration
         Rule.number(0, Integer.MAX_VALUE, "orders"), "1000000", "new orders of one account, 0 for any");
     private static final Setting<Long> ORDERS_PER_DAY = KEYS.add("limit.orders.per.day",
         Rule.number(0, Integer.MAX_VALUE, "orders"), "2000000000", "new orders of one account, 0 for any");
+    private static final Setting<Long> FILLS_PER_SECOND = KEYS.add("limit.fills.per.second",
+        Rule.number(0, Integer.MAX_VALUE, "fills"), "250",
+        "fills of one account beyond the first 100 of each order, 0 for any");
     private static final Setting<List<Endpoint>> CQL_CONTACT = KEYS.addOptional("cql.contact", Rule.endpoints(),
         "none", "nodes of the settlement bridge's store; with it orders and trades can be looked up without an end");
     private static final StoreAccess.Keys CQL_ACCESS = new StoreAccess.Keys(KEYS, "cql");
@@ -230,7 +233,8 @@ public final class GatewayConfiguration
     RateLimits rateLimits()
     {
         return new RateLimits(
-            values.get(WEIGHT_PER_MINUTE), values.get(ORDERS_PER_TEN_SECONDS), values.get(ORDERS_PER_DAY));
+            values.get(WEIGHT_PER_MINUTE), values.get(ORDERS_PER_TEN_SECONDS), values.get(ORDERS_PER_DAY),
+            values.get(FILLS_PER_SECOND));
     }
 
     WebSocketLimits webSocketLimits()

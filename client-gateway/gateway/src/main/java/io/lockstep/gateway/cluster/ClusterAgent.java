@@ -217,12 +217,6 @@ public final class ClusterAgent implements Agent, ClusterPort
     }
 
     @Override
-    public boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
-    {
-        return submit(new Requester(Lane.TRADE, command.accountId()), command, null, expiresAtUs, listener);
-    }
-
-    @Override
     public boolean submit(
         final Requester requester,
         final ClusterCommand command,

@@ -10,16 +10,6 @@ import java.util.function.Consumer;
 public interface ClusterPort
 {
     /**
-     * Send a command in the lane of orders.
-     *
-     * @param command     to send.
-     * @param expiresAtUs microseconds since the epoch after which it must not be sent any more.
-     * @param listener    told once what became of it, on the cluster's thread.
-     * @return false when there is no session or too much is under way: nothing was sent and the listener is not called.
-     */
-    boolean submit(ClusterCommand command, long expiresAtUs, Consumer<Outcome> listener);
-
-    /**
      * Send a command in the lane of the request that it serves.
      *
      * @param requester   of the command.
@@ -29,15 +19,8 @@ public interface ClusterPort
      * @param listener    told the outcome once, on the cluster's thread.
      * @return false when there is no session or the lane is full: nothing was sent and the listener is not called.
      */
-    default boolean submit(
-        final Requester requester,
-        final ClusterCommand command,
-        final RequestKey key,
-        final long expiresAtUs,
-        final Consumer<Outcome> listener)
-    {
-        return submit(command, expiresAtUs, listener);
-    }
+    boolean submit(
+        Requester requester, ClusterCommand command, RequestKey key, long expiresAtUs, Consumer<Outcome> listener);
 
     /**
      * When a client signed the request that cancelled an order, by the client's own clock. Call it inside a read.

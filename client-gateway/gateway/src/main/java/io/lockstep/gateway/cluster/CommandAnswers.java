@@ -161,10 +161,9 @@ final class CommandAnswers implements ExchangeListener
         {
             onOrderReport(request, report);
         }
-        else if (null == request.order)
+        else
         {
-            // The first order gives its list the id. The model has the others.
-            request.order = OrderReport.of(report, null, model.order(report.orderId()));
+            onListReport(request, report);
         }
         if (Bool.TRUE == report.lastOfCommand())
         {
@@ -191,11 +190,29 @@ final class CommandAnswers implements ExchangeListener
             }
             else if (ExecType.TRADE == report.execType())
             {
-                request.fills.add(new FillReport(
-                    report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(),
-                    report.feeAssetId()));
+                request.fills.add(fillOf(report));
             }
         }
+    }
+
+    private void onListReport(final PendingRequest request, final ExecutionReportDecoder report)
+    {
+        if (null == request.order)
+        {
+            // The first order gives its list the id. The model has the others.
+            request.order = OrderReport.of(report, null, model.order(report.orderId()));
+        }
+        if (ExecType.TRADE == report.execType() && Bool.FALSE == report.isMaker() &&
+            request.command.accountId() == report.accountId())
+        {
+            request.fills.add(fillOf(report));
+        }
+    }
+
+    private static FillReport fillOf(final ExecutionReportDecoder report)
+    {
+        return new FillReport(
+            report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(), report.feeAssetId());
     }
 
     /** A repeat has the times of the command that had the effect. */

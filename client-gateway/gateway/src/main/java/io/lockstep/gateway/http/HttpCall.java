@@ -5,6 +5,7 @@ import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.limits.FillLimits;
 import io.lockstep.gateway.limits.ReadTimeLimits;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ClientOrderIdRule;
@@ -87,6 +88,8 @@ public final class HttpCall
     private Requester requester = Requester.ANONYMOUS;
     private RenderQueue renderQueue;
     private ReadTimeLimits readTimeLimits;
+    /** Null unless the request places orders. */
+    private FillLimits fillLimits;
     private int reservedRows;
 
     /** How an error is written. */
@@ -116,8 +119,22 @@ public final class HttpCall
         part.signedAtNs = signedAtNs;
         part.expiresAtUs = expiresAtUs;
         part.answerTimes = answerTimes;
+        part.fillLimits = fillLimits;
         part.admitted(requester, renderQueue, readTimeLimits);
         return part;
+    }
+
+    void limitFills(final FillLimits limits)
+    {
+        fillLimits = limits;
+    }
+
+    void chargeFills(final int fills)
+    {
+        if (null != fillLimits)
+        {
+            fillLimits.charge(accountId(), fills);
+        }
     }
 
     /**

@@ -1,11 +1,13 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.ModelQuery;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.security.ApiKey;
@@ -106,7 +108,12 @@ public final class Rehearsal implements ClusterPort
 
     /** Says of every command that it was applied. */
     @Override
-    public boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
+    public boolean submit(
+        final Requester requester,
+        final ClusterCommand command,
+        final RequestKey key,
+        final long expiresAtUs,
+        final Consumer<Outcome> listener)
     {
         listener.accept(Outcome.ofOrder(
             new OrderReport(

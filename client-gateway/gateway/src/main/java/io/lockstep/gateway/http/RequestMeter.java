@@ -2,6 +2,7 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.limits.AddressLimits;
+import io.lockstep.gateway.limits.FillLimits;
 import io.lockstep.gateway.limits.OrderLimits;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.OrderRates;
@@ -29,6 +30,7 @@ final class RequestMeter
 
     private final AddressLimits addressLimits;
     private final OrderLimits orderLimits;
+    private final FillLimits fillLimits;
     private final RateLimits limits;
     private final EpochClock clock;
     private final Supplier<OrderRates> exchangeRates;
@@ -52,6 +54,7 @@ final class RequestMeter
         this.exchangeRates = exchangeRates;
         this.addressLimits = new AddressLimits(limits.weightPerMinute(), clock);
         this.orderLimits = new OrderLimits(limits, clock);
+        this.fillLimits = new FillLimits(limits.fillsPerSecond(), clock);
     }
 
     /** Every request but a health check without a body costs something. A null address is not held to anything. */
@@ -102,6 +105,8 @@ final class RequestMeter
     /** Count new orders of the account that asks. */
     void countOrders(final HttpCall call, final int orders)
     {
+        fillLimits.require(call.accountId());
+        call.limitFills(fillLimits);
         final OrderCount[] counts = counts(call.accountId(), orders);
         call.header(HEADER + "ORDER-COUNT-10S", counts[0].count);
         call.header(HEADER + "ORDER-COUNT-1D", counts[1].count);

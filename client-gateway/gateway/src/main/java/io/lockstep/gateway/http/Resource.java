@@ -113,9 +113,12 @@ abstract class Resource
     /** Send a command and go on whatever became of it; the reader replies, then or later. */
     final void submitThen(final HttpCall call, final ClusterCommand command, final Consumer<Outcome> reader)
     {
-        if (!port.submit(
-            call.requester(), command, call.requestKey(command), call.expiresAtUs(),
-            (outcome) -> call.run(() -> reader.accept(outcome))))
+        final Consumer<Outcome> listener = (outcome) ->
+        {
+            call.chargeFills(outcome.fills().size());
+            call.run(() -> reader.accept(outcome));
+        };
+        if (!port.submit(call.requester(), command, call.requestKey(command), call.expiresAtUs(), listener))
         {
             throw ApiErrors.busy(whyNot());
         }

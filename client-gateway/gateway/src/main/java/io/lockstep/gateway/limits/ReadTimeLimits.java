@@ -4,8 +4,6 @@ import io.lockstep.gateway.ApiErrors;
 import org.agrona.concurrent.NanoClock;
 
 import java.lang.management.ManagementFactory;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,10 +18,7 @@ public final class ReadTimeLimits
     static final long SHARE = 100;
     static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final int MAX_CLIENTS = 4_096;
-
-    /** When each client's debt is paid off. */
-    private final Map<Long, Long> paidAtNs = new HashMap<>();
+    private final DebtTable debts = new DebtTable();
     private final NanoClock clock;
     private final NanoClock threadClock;
 
@@ -48,7 +43,7 @@ public final class ReadTimeLimits
     public void run(final long clientId, final Runnable query)
     {
         final long nowNs = clock.nanoTime();
-        final long debtNs = Math.max(0, paidAtNs.getOrDefault(clientId, nowNs) - nowNs);
+        final long debtNs = debts.debtNs(clientId, nowNs);
         if (debtNs > BURST_NS * SHARE)
         {
             throw ApiErrors.tooMuchReadTime(SHARE, TimeUnit.NANOSECONDS.toSeconds(debtNs - BURST_NS * SHARE) + 1);
@@ -63,11 +58,7 @@ public final class ReadTimeLimits
             final long excessNs = threadClock.nanoTime() - beginNs - FREE_NS;
             if (excessNs > 0)
             {
-                if (paidAtNs.size() >= MAX_CLIENTS)
-                {
-                    paidAtNs.values().removeIf((timeNs) -> timeNs - nowNs <= 0);
-                }
-                paidAtNs.put(clientId, nowNs + debtNs + excessNs * SHARE);
+                debts.add(clientId, nowNs, excessNs * SHARE);
             }
         }
     }

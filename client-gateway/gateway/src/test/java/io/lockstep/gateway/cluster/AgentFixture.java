@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -80,6 +81,13 @@ abstract class AgentFixture
     {
         agent.attach(link, feed);
         agent.onStart();
+    }
+
+    /** In the lane of orders, without an idempotency key. */
+    boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
+    {
+        return agent.submit(
+            new Requester(Requester.Lane.TRADE, command.accountId()), command, null, expiresAtUs, listener);
     }
 
     void ready()

@@ -38,7 +38,7 @@ class BusyClusterTest extends AgentFixture
         ready();
         for (int i = 0; i < 3; i++)
         {
-            assertTrue(agent.submit(HALT, FOREVER, outcomes::add));
+            assertTrue(submit(HALT, FOREVER, outcomes::add));
             agent.doWork();
             nowNs += TimeUnit.SECONDS.toNanos(1);
             result(link.lastId, 4, RejectCode.NONE);
@@ -46,14 +46,14 @@ class BusyClusterTest extends AgentFixture
         }
         assertEquals(3, outcomes.size());
         int orders = 0;
-        while (agent.submit(ORDER, FOREVER, outcomes::add))
+        while (submit(ORDER, FOREVER, outcomes::add))
         {
             orders++;
         }
         assertEquals(WaitingLine.LEAST, orders);
         assertTrue(submit(Lane.HALT, 0, HALT));
         assertTrue(submit(Lane.CANCEL, 1001, CANCEL));
-        assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertFalse(submit(ORDER, FOREVER, outcomes::add));
     }
 
     @ParameterizedTest
@@ -139,7 +139,7 @@ class BusyClusterTest extends AgentFixture
             assertTrue(agent.read(slowRead(Lane.QUERY)));
         }
         agent.doWork();
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.read(slowRead(Lane.CANCEL));
         script.account(7);
 

@@ -40,7 +40,7 @@ class ClusterAgentTest extends AgentFixture
     {
         link.isConnected = false;
         agent.doWork();
-        assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertFalse(submit(ORDER, FOREVER, outcomes::add));
         assertFalse(agent.read(reader("early")));
         assertEquals("no session with the cluster", agent.status().notReady());
         assertTrue(agent.status().isAlive());
@@ -79,7 +79,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldCollectReportsUpToTheLastOfTheCommand()
     {
         ready();
-        assertTrue(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertTrue(submit(ORDER, FOREVER, outcomes::add));
         agent.doWork();
         assertEquals(List.of(ORDER), link.sent);
         report(link.lastId, 10, "c1", ExecType.NEW, OrderStatus.NEW, false);
@@ -110,7 +110,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldTellRefusals()
     {
         ready();
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         result(link.lastId, 10, RejectCode.INSUFFICIENT_BALANCE);
         assertEquals(Kind.REJECTED, only().kind());
@@ -121,7 +121,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldHoldAReadUntilTheModelShowsWhatWasTold()
     {
         ready();
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         report(link.lastId, 6, "c1", ExecType.NEW, OrderStatus.NEW, true);
         assertEquals(1, outcomes.size());
@@ -187,7 +187,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldAnswerReferenceDataLateWhenTheStreamRestsInsideOfACommand()
     {
         ready();
-        agent.submit(CREATE_ACCOUNT, FOREVER, outcomes::add);
+        submit(CREATE_ACCOUNT, FOREVER, outcomes::add);
         agent.doWork();
         result(link.lastId, 99, RejectCode.NONE);
         script.more().account(5);
@@ -214,7 +214,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldAnswerReferenceDataWhenTheModelShowsIt()
     {
         ready();
-        agent.submit(CREATE_ACCOUNT, FOREVER, outcomes::add);
+        submit(CREATE_ACCOUNT, FOREVER, outcomes::add);
         agent.doWork();
         result(link.lastId, 5, RejectCode.NONE);
         agent.doWork();
@@ -227,7 +227,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldAnswerReferenceDataLateWhenTheModelDoesNotGetThere()
     {
         ready();
-        agent.submit(CREATE_ACCOUNT, FOREVER, outcomes::add);
+        submit(CREATE_ACCOUNT, FOREVER, outcomes::add);
         agent.doWork();
         result(link.lastId, 99, RejectCode.NONE);
         nowNs += READ_TIMEOUT_NS;
@@ -239,7 +239,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldSayUnknownWhenNoAnswerCame()
     {
         ready();
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         agent.listener().onOutcomeUnknown(link.lastId, NewOrderEncoder.TEMPLATE_ID);
         assertEquals(Kind.UNKNOWN, only().kind());
@@ -252,7 +252,7 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         script.limit(9, 1001, Side.SELL, TimeInForce.GTC, 5_000_000, 10_000, "c1");
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         agent.listener().onOutcomeUnknown(link.lastId, NewOrderEncoder.TEMPLATE_ID);
         assertEquals(Kind.UNKNOWN, only().kind());
@@ -263,7 +263,7 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         link.answer = ClusterLink.BACK_PRESSURED;
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         assertTrue(outcomes.isEmpty());
         nowNs += SEND_TIMEOUT_NS;
@@ -277,10 +277,10 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         link.answer = ClusterLink.BACK_PRESSURED;
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         link.answer = 0;
-        agent.submit(STATE_HASH, FOREVER, outcomes::add);
+        submit(STATE_HASH, FOREVER, outcomes::add);
         agent.doWork();
         assertEquals(List.of(ORDER, STATE_HASH), link.sent);
     }
@@ -290,9 +290,9 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         link.heldBack = ORDER;
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
-        agent.submit(new CancelOrder(1002, 1, 1, null), FOREVER, outcomes::add);
+        submit(new CancelOrder(1002, 1, 1, null), FOREVER, outcomes::add);
         agent.doWork();
         agent.doWork();
         assertEquals(List.of(new CancelOrder(1002, 1, 1, null)), link.sent);
@@ -308,8 +308,8 @@ class ClusterAgentTest extends AgentFixture
         final CancelOrder first = new CancelOrder(1002, 1, 1, null);
         final CancelOrder second = new CancelOrder(1002, 1, 2, null);
         link.heldBack = first;
-        agent.submit(first, FOREVER, outcomes::add);
-        agent.submit(second, FOREVER, outcomes::add);
+        submit(first, FOREVER, outcomes::add);
+        submit(second, FOREVER, outcomes::add);
         agent.doWork();
         agent.doWork();
         link.heldBack = null;
@@ -322,7 +322,7 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         link.answer = -2;
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         assertEquals(Kind.NOT_SENT, only().kind());
     }
@@ -331,7 +331,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldNotSendWhatIsPastItsTimeWindow()
     {
         ready();
-        agent.submit(ORDER, nowUs, outcomes::add);
+        submit(ORDER, nowUs, outcomes::add);
         nowUs++;
         agent.doWork();
         assertEquals(Kind.EXPIRED, only().kind());
@@ -343,7 +343,7 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         link.failure = new IllegalArgumentException("code must be of A-Z 0-9 _ only: btc");
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         assertEquals(Kind.INVALID, only().kind());
         assertTrue(only().detail().contains("A-Z"));
@@ -355,25 +355,25 @@ class ClusterAgentTest extends AgentFixture
         ready();
         for (int i = 0; i < 4; i++)
         {
-            assertTrue(agent.submit(ORDER, FOREVER, outcomes::add));
+            assertTrue(submit(ORDER, FOREVER, outcomes::add));
         }
-        assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertFalse(submit(ORDER, FOREVER, outcomes::add));
         for (int i = 0; i < 4; i++)
         {
             assertTrue(agent.read(reader("query")));
         }
         assertFalse(agent.read(reader("full")));
         agent.doWork();
-        assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertFalse(submit(ORDER, FOREVER, outcomes::add));
         report(link.lastId, 9, "c1", ExecType.NEW, OrderStatus.NEW, true);
-        assertTrue(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertTrue(submit(ORDER, FOREVER, outcomes::add));
     }
 
     @Test
     void shouldCarryAStateHash()
     {
         ready();
-        agent.submit(STATE_HASH, FOREVER, outcomes::add);
+        submit(STATE_HASH, FOREVER, outcomes::add);
         agent.doWork();
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         new StateHashReportEncoder().wrap(buffer, 0).correlationId(link.lastId).eventSeq(5).logPosition(640)
@@ -417,7 +417,7 @@ class ClusterAgentTest extends AgentFixture
         agent.doWork();
         assertFalse(agent.read(reader("never")));
         assertEquals("the read model has stopped: no node can continue", agent.status().notReady());
-        assertTrue(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertTrue(submit(ORDER, FOREVER, outcomes::add));
         agent.doWork();
         assertEquals(1, link.sent.size());
         assertEquals(1, feed.failures);
@@ -427,7 +427,7 @@ class ClusterAgentTest extends AgentFixture
     void shouldSurviveACallbackThatThrows()
     {
         ready();
-        agent.submit(ORDER, FOREVER, (outcome) ->
+        submit(ORDER, FOREVER, (outcome) ->
         {
             throw new IllegalStateException("callback");
         });
@@ -463,18 +463,18 @@ class ClusterAgentTest extends AgentFixture
     void shouldAnswerEverythingThatIsOpenWhenItCloses()
     {
         ready();
-        agent.submit(ORDER, FOREVER, outcomes::add);
+        submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         result(4711, 99, RejectCode.NONE);
         agent.read(reader("open"));
         agent.doWork();
-        agent.submit(new CancelOrder(1, 1, 1, null), FOREVER, outcomes::add);
+        submit(new CancelOrder(1, 1, 1, null), FOREVER, outcomes::add);
         agent.onClose();
 
         assertEquals(List.of(Kind.UNKNOWN, Kind.NOT_SENT), outcomes.stream().map(Outcome::kind).toList());
         assertEquals(List.of("open timed out"), reads);
         assertTrue(link.isClosed && feed.isClosed);
-        assertFalse(agent.submit(ORDER, FOREVER, outcomes::add));
+        assertFalse(submit(ORDER, FOREVER, outcomes::add));
         assertFalse(agent.status().isAlive());
         assertEquals(0, agent.status().inFlight());
     }

@@ -1,9 +1,11 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
@@ -14,6 +16,8 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,7 +33,7 @@ class CommandAnswersTest extends AgentFixture
     void shouldTellOfAReplacementOnlyWhatBecameOfTheNewOrder()
     {
         ready();
-        agent.submit(REPLACEMENT, FOREVER, outcomes::add);
+        submit(REPLACEMENT, FOREVER, outcomes::add);
         agent.doWork();
         report(link.lastId, 10, "replacement-10", ExecType.REPLACED, OrderStatus.NEW, false);
         report(link.lastId, 11, "replacement-10", ExecType.TRADE, OrderStatus.PARTIALLY_FILLED, false);
@@ -41,10 +45,22 @@ class CommandAnswersTest extends AgentFixture
     }
 
     @Test
+    void shouldCollectTheFillsOfAList()
+    {
+        ready();
+        submit(new NewOrderList(new OrderListRequest().accountId(1001), List.of(ORDER)), FOREVER, outcomes::add);
+        agent.doWork();
+        report(link.lastId, 10, "c1", ExecType.NEW, OrderStatus.NEW, false);
+        report(link.lastId, 11, "c1", ExecType.TRADE, OrderStatus.PARTIALLY_FILLED, false);
+        report(link.lastId, 12, "c1", ExecType.TRADE, OrderStatus.FILLED, true);
+        assertEquals(2, only().fills().size());
+    }
+
+    @Test
     void shouldTakeTheResultForTheAnswerToACommandOnManyOrders()
     {
         ready();
-        agent.submit(new MassCancel(1001, 1), FOREVER, outcomes::add);
+        submit(new MassCancel(1001, 1), FOREVER, outcomes::add);
         agent.doWork();
         report(link.lastId, 10, "c1", ExecType.CANCELED, OrderStatus.CANCELED, true);
         assertTrue(outcomes.isEmpty());
@@ -67,7 +83,7 @@ class CommandAnswersTest extends AgentFixture
     {
         ready();
         final OrderRequest order = order("c1").stopPrice(1).displayQuantity(2).expireTimeNs(3);
-        agent.submit(new NewOrder(order, 0, false), FOREVER, outcomes::add);
+        submit(new NewOrder(order, 0, false), FOREVER, outcomes::add);
         agent.doWork();
         report(link.lastId, 10, "c1", ExecType.NEW, OrderStatus.PENDING_TRIGGER, true);
         assertEquals(1, only().order().stopPrice());
@@ -79,7 +95,7 @@ class CommandAnswersTest extends AgentFixture
     private void cancel()
     {
         outcomes.clear();
-        agent.submit(new CancelOrder(1001, 1, 9, null), FOREVER, outcomes::add);
+        submit(new CancelOrder(1001, 1, 9, null), FOREVER, outcomes::add);
         agent.doWork();
     }
 

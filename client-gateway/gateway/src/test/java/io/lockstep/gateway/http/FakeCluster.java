@@ -51,9 +51,14 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
         (task) -> new Thread(task, "fake-cluster"));
 
     @Override
-    public boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
+    public boolean submit(
+        final Requester requester,
+        final ClusterCommand command,
+        final RequestKey key,
+        final long expiresAtUs,
+        final Consumer<Outcome> listener)
     {
-        if (isFull)
+        if (isFull || fullLanes.contains(requester.lane()))
         {
             return false;
         }
@@ -67,17 +72,6 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
         commands.add(command);
         thread.execute(() -> listener.accept(answer.apply(command)));
         return true;
-    }
-
-    @Override
-    public boolean submit(
-        final Requester requester,
-        final ClusterCommand command,
-        final RequestKey key,
-        final long expiresAtUs,
-        final Consumer<Outcome> listener)
-    {
-        return !fullLanes.contains(requester.lane()) && submit(command, expiresAtUs, listener);
     }
 
     @Override

@@ -119,7 +119,7 @@ class OpenApiTest
     void start() throws IOException
     {
         http = new HttpFixture(
-            directory, new WebSocketLimits(8, 8, 8, 1_024, 1 << 16), new RateLimits(1_000_000, 1_000, 1_000));
+            directory, new WebSocketLimits(8, 8, 8, 1_024, 1 << 16), new RateLimits(1_000_000, 1_000, 1_000, 0));
         http.cluster.answer = this::answer;
         http.cluster.script
             .deposit(ALICE, EventScript.BTC, 1_000_000_000).deposit(ALICE, EventScript.USDT, 1_000_000_000_000L)

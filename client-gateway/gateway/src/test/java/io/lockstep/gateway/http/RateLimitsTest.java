@@ -29,7 +29,7 @@ class RateLimitsTest
     void start() throws IOException
     {
         http = new HttpFixture(
-            directory, new WebSocketLimits(8, 8, 8, 1_024, 1 << 16), new RateLimits(WEIGHT, 2, 3));
+            directory, new WebSocketLimits(8, 8, 8, 1_024, 1 << 16), new RateLimits(WEIGHT, 2, 3, 0));
         // At the beginning of a minute, so that none ends while a test runs.
         final long nowMs = System.currentTimeMillis();
         http.clockAheadMs = 60_000 - nowMs % 60_000;

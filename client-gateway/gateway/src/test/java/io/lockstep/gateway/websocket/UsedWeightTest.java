@@ -41,7 +41,7 @@ class UsedWeightTest
     void start(@TempDir final Path directory) throws IOException
     {
         http = new HttpFixture(
-            directory, new WebSocketLimits(8, 8, 1_000, 1_024, 1 << 16), new RateLimits(WEIGHT, 0, 0));
+            directory, new WebSocketLimits(8, 8, 1_000, 1_024, 1 << 16), new RateLimits(WEIGHT, 0, 0, 0));
         // At the beginning of a minute, so that none ends while the test runs.
         http.clockAheadMs = 60_000 - System.currentTimeMillis() % 60_000;
     }

@@ -1,0 +1,26 @@
+package io.lockstep.gateway.limits;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Token buckets for costs that are known only afterwards. A debt is the time until it is paid off. Not thread-safe. */
+final class DebtTable
+{
+    private static final int SWEEP_CLIENTS = 4_096;
+
+    private final Map<Long, Long> paidAtNs = new HashMap<>();
+
+    long debtNs(final long clientId, final long nowNs)
+    {
+        return Math.max(0, paidAtNs.getOrDefault(clientId, nowNs) - nowNs);
+    }
+
+    void add(final long clientId, final long nowNs, final long costNs)
+    {
+        if (paidAtNs.size() >= SWEEP_CLIENTS)
+        {
+            paidAtNs.values().removeIf((timeNs) -> timeNs - nowNs <= 0);
+        }
+        paidAtNs.put(clientId, nowNs + debtNs(clientId, nowNs) + costNs);
+    }
+}
