@@ -9,6 +9,18 @@ import java.util.List;
  */
 public interface EventSink extends AutoCloseable
 {
+    /** Learns that events are durable: in order, on any thread, and not after the sink was closed. */
+    interface Listener
+    {
+        /** For a caller that waits. */
+        Listener NONE = (last, events) ->
+        {
+        };
+
+        /** So many more events are durable, up to this one. */
+        void onDurable(SettlementEvent last, int events);
+    }
+
     /**
      * @return short name, as in the status.
      */
@@ -48,6 +60,21 @@ public interface EventSink extends AutoCloseable
      * @throws Exception when it is not known that all are durable.
      */
     void write(List<SettlementEvent> batch) throws Exception;
+
+    /**
+     * As {@link #write}, but it may return before the events are durable. A failure may then be thrown by any later
+     * call. The caller may reuse the list.
+     */
+    default void append(final List<SettlementEvent> batch, final Listener listener) throws Exception
+    {
+        write(batch);
+        listener.onDurable(batch.get(batch.size() - 1), batch.size());
+    }
+
+    /** Returns when all appended events are durable. */
+    default void flush() throws Exception
+    {
+    }
 
     /**
      * A store that is cheaper with few large batches may ask for time in which events gather. It is not waited for when

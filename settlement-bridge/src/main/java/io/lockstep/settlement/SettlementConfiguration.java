@@ -13,9 +13,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -102,6 +104,16 @@ public final class SettlementConfiguration
     private static final Setting<Long> CQL_BATCH_INTERVAL_MS = KEYS.add(
         "cql.batch.interval.ms", Rule.number(0, 10_000, "ms"), "0",
         "least time between batches that are not full; fewer batches cost less");
+    private static final Setting<Long> CQL_TRADES_INTERVAL_MS = KEYS.add(
+        "cql.trades.interval.ms", Rule.number(0, 10_000, "ms"), "20",
+        "the same for settled_trades and balances, which are written ahead of the other tables");
+    private static final Setting<Long> CQL_MAX_IN_FLIGHT = KEYS.add(
+        "cql.max.in.flight", Rule.number(1, 512, "requests"), "128",
+        "unacknowledged requests for those other tables; trades queue behind them in a busy store");
+    private static final Setting<String> CQL_TABLES_OMIT = KEYS.addOptional(
+        "cql.tables.omit", Rule.matching("ledger, history or statistics, separated by commas",
+        Pattern.compile("(ledger|history|statistics)( *, *(ledger|history|statistics))*")), "none",
+        "groups of tables that are not written; the same for all bridges of a store");
     private static final Setting<Long> BATCH_MAX_EVENTS = KEYS.add(
         "batch.max.events", Rule.number(1, 10_000, "events"), "1000", "most events that a sink makes durable together");
     private static final Setting<Long> VERIFY_WAIT_MS = KEYS.add(
@@ -404,6 +416,27 @@ public final class SettlementConfiguration
     public long cqlBatchIntervalMs()
     {
         return values.get(CQL_BATCH_INTERVAL_MS);
+    }
+
+    /** The least time between two batches of trades and balances. */
+    public long cqlTradesIntervalMs()
+    {
+        return values.get(CQL_TRADES_INTERVAL_MS);
+    }
+
+    /** Unacknowledged requests for the tables behind trades and balances, at most. */
+    public int cqlMaxInFlight()
+    {
+        return values.getInt(CQL_MAX_IN_FLIGHT);
+    }
+
+    /** The groups of tables that are not written. */
+    public Set<TableGroup> cqlOmittedGroups()
+    {
+        final String words = values.get(CQL_TABLES_OMIT);
+        final Set<TableGroup> groups = EnumSet.allOf(TableGroup.class);
+        groups.removeIf((group) -> null == words || !words.contains(group.word()));
+        return groups;
     }
 
     /**

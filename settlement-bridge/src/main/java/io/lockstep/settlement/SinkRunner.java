@@ -76,13 +76,18 @@ final class SinkRunner extends Stoppable
     private final int maxEvents;
     private final List<SettlementEvent> batch = new ArrayList<>();
     private final EventView view = new EventView();
+    /** For {@link #onDurable}, which the sink may call on another thread. */
+    private final EventView durableView = new EventView();
     private Stage stage = Stage.CLOSED;
+    /** The last event that was handed to the sink. The status has the last durable one. */
     private SinkPosition position;
     private EventJournal.Reader reader;
     private RecordedEvents recorded;
     /** The event before which a batch had to end: one that is not known, or is to be skipped. */
     private SettlementEvent heldBack;
     private boolean isChainProven;
+    /** One of several batches in flight was rejected: up to here each is awaited, to find which. */
+    private long flushUntil;
     /** A batch up to here was refused: its events are written one by one, to find the one that is. */
     private long oneByOneUntil;
     /** A reset writes again the events after the first number, up to the second; 0 when there is no reset. */
@@ -401,9 +406,34 @@ final class SinkRunner extends Stoppable
     {
         if (System.nanoTime() - checkedNs > CHECK_INTERVAL_NS)
         {
-            status.synced(sink.check());
+            try
+            {
+                status.synced(sink.check());
+            }
+            catch (final SinkHaltedException | UnknownEventException ex)
+            {
+                requireNothingInFlight(position.eventSeq(), ex);
+                throw ex;
+            }
             checkedNs = System.nanoTime();
         }
+    }
+
+    /** A rejection may be that of any batch in flight. */
+    private void requireNothingInFlight(final long lastEventSeq, final RuntimeException rejection)
+    {
+        if (!isFlushing() && status.position().eventSeq() < position.eventSeq())
+        {
+            flushUntil = lastEventSeq;
+            throw new IllegalStateException(
+                "a batch was rejected, so the batches are written one at a time: " + rejection.getMessage(), rejection);
+        }
+    }
+
+    /** A reset ends with its last batch, so that must be durable. */
+    private boolean isFlushing()
+    {
+        return 0 != resetUntil || position.eventSeq() < Math.max(flushUntil, oneByOneUntil);
     }
 
     /**
@@ -522,10 +552,15 @@ final class SinkRunner extends Stoppable
         final SettlementEvent last = batch.get(batch.size() - 1);
         try
         {
-            sink.write(batch);
+            sink.append(batch, this::onDurable);
+            if (isFlushing())
+            {
+                sink.flush();
+            }
         }
         catch (final SinkHaltedException | UnknownEventException ex)
         {
+            requireNothingInFlight(last.eventSeq(), ex);
             if (1 == batch.size())
             {
                 throw new SinkHaltedException("event " + last.eventSeq() + ": " + ex.getMessage());
@@ -535,16 +570,25 @@ final class SinkRunner extends Stoppable
                 ex.getMessage(), ex);
         }
         moveTo(last);
-        status.stored(batch.size());
-        EventLog.stored(sink.name(), last.eventSeq(), batch.size());
         return true;
+    }
+
+    private void onDurable(final SettlementEvent last, final int events)
+    {
+        report(last);
+        status.stored(events);
+        EventLog.stored(sink.name(), last.eventSeq(), events);
+    }
+
+    private void report(final SettlementEvent event)
+    {
+        status.wrote(SinkPosition.after(event), durableView.wrap(event.buffer(), 0).header().clusterTimeNs());
+        status.running();
     }
 
     private void moveTo(final SettlementEvent event)
     {
         position = SinkPosition.after(event);
-        status.wrote(position, view.wrap(event.buffer(), 0).header().clusterTimeNs());
-        status.running();
         if (0 != resetUntil && event.eventSeq() >= resetUntil)
         {
             resetAfter = 0;
@@ -559,6 +603,15 @@ final class SinkRunner extends Stoppable
     private boolean skip() throws Exception
     {
         final SettlementEvent event = heldBack;
+        try
+        {
+            sink.flush();
+        }
+        catch (final SinkHaltedException | UnknownEventException ex)
+        {
+            requireNothingInFlight(position.eventSeq(), ex);
+            throw ex;
+        }
         if (event.eventSeq() != skippedSeq())
         {
             view.wrap(event.buffer(), 0).requireKnown();
@@ -568,6 +621,7 @@ final class SinkRunner extends Stoppable
         orders.done(SinkOrders.Order.SKIP);
         skipOrder = null;
         heldBack = null;
+        report(event);
         moveTo(event);
         return true;
     }

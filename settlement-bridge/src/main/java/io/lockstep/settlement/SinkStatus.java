@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What a sink is doing, for the status page and for those who wait. Written by the sink's thread, read by any.
+ * What a sink is doing, for the status page and for those who wait. Written by the sink's threads, read by any.
  */
 public final class SinkStatus
 {
@@ -25,11 +25,15 @@ public final class SinkStatus
         HALTED
     }
 
+    /** The store has no tables that are written ahead. */
+    public static final long NO_TRADES = -1;
+
     private volatile State state = State.RETRYING;
     private volatile String error = "not opened yet";
     private volatile SinkPosition position;
     private volatile SinkPosition synced;
     private volatile long eventTimeMs;
+    private volatile long tradesEventSeq = NO_TRADES;
     private final Histogram eventAges = new Histogram();
     private final AtomicLong storedEvents = new AtomicLong();
     private final AtomicLong batches = new AtomicLong();
@@ -106,6 +110,18 @@ public final class SinkStatus
     {
         eventTimeMs = TimeUnit.NANOSECONDS.toMillis(clusterTimeNs);
         position = value;
+    }
+
+    /** The store has the trades and balances up to this event. */
+    public void trades(final long eventSeq)
+    {
+        tradesEventSeq = eventSeq;
+    }
+
+    /** The last event whose trade and balances the store has, or {@link #NO_TRADES}. */
+    public long tradesEventSeq()
+    {
+        return tradesEventSeq;
     }
 
     /**

@@ -152,6 +152,10 @@ final class StatusServer implements AutoCloseable
                 generator.writeObjectFieldStart(sink.name());
                 generator.writeNumberField("eventSeq", null == held ? 0 : held.eventSeq());
                 generator.writeNumberField("position", null == held ? 0 : held.checkpoint().position());
+                if (SinkStatus.NO_TRADES != sink.status().tradesEventSeq())
+                {
+                    generator.writeNumberField("tradesEventSeq", sink.status().tradesEventSeq());
+                }
                 generator.writeNumberField("ageMs", ageMs(sink.status(), position));
                 generator.writeStringField("state", sink.status().state().name());
                 generator.writeStringField("error", sink.status().error());

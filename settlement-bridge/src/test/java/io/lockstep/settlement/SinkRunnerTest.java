@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +57,10 @@ class SinkRunnerTest
         private volatile long poison = -1;
         private volatile long batchIntervalNs;
         private volatile int lastBatchLength;
+        /** Appended events become durable, or are rejected, only with the next check or flush. */
+        private volatile boolean isPipelined;
+        private final List<SettlementEvent> inFlight = new ArrayList<>();
+        private Listener listener;
 
         private MemorySink(final String name)
         {
@@ -94,6 +99,28 @@ class SinkRunnerTest
         }
 
         @Override
+        public void append(final List<SettlementEvent> batch, final Listener durability) throws IOException
+        {
+            listener = durability;
+            inFlight.addAll(batch);
+            if (!isPipelined)
+            {
+                flush();
+            }
+        }
+
+        @Override
+        public void flush() throws IOException
+        {
+            if (!inFlight.isEmpty())
+            {
+                write(inFlight);
+                listener.onDurable(inFlight.get(inFlight.size() - 1), inFlight.size());
+                inFlight.clear();
+            }
+        }
+
+        @Override
         public long batchIntervalNs()
         {
             return batchIntervalNs;
@@ -102,6 +129,7 @@ class SinkRunnerTest
         @Override
         public SinkPosition check() throws IOException
         {
+            flush();
             return open();
         }
 
@@ -129,6 +157,7 @@ class SinkRunnerTest
         @Override
         public void close()
         {
+            inFlight.clear();
         }
 
         private long eventSeq()
@@ -469,9 +498,11 @@ class SinkRunnerTest
         awaitEvent(second, 300);
     }
 
-    @Test
-    void shouldFindTheEventThatAStoreRefusesAndSkipItOnOrderOnly() throws Exception
+    @ParameterizedTest(name = "pipelined: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldFindTheEventThatAStoreRefusesAndSkipItOnOrderOnly(final boolean isPipelined) throws Exception
     {
+        second.isPipelined = isPipelined;
         cluster.addAll(EventStreamFixture.random(16, 200).events().subList(0, 200));
         second.poison = 77;
         start();

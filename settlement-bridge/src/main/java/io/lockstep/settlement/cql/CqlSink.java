@@ -2,6 +2,7 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.settlement.EventSink;
@@ -10,11 +11,13 @@ import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.SinkHaltedException;
 import io.lockstep.settlement.SinkPosition;
 import io.lockstep.settlement.SinkStatus;
+import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -23,9 +26,13 @@ import java.util.function.Consumer;
  * taken from it, so writing it again changes nothing. When all rows of a batch are acknowledged, settlement_progress
  * says so.
  * <p>
+ * Trades and balances are written first, by the caller's thread, with a progress of their own. Their events then join a
+ * backlog, from which a second thread writes the other tables in larger batches. So indexes and statistics never delay
+ * a trade, until the backlog is full.
+ * <p>
  * A node that crashes may forget the last of what it acknowledged. So a second row of settlement_progress follows, a
  * few seconds behind, with what is on disk everywhere. When a node was down the sink is opened again, and goes on from
- * there. Single-threaded.
+ * there. Called by one thread.
  */
 public final class CqlSink implements EventSink
 {
@@ -44,8 +51,13 @@ public final class CqlSink implements EventSink
     /** Key of the progress that survives a crash of the store. */
     public static final String SYNCED = "synced";
 
+    /** Key of the progress of settled_trades and balances. */
+    public static final String TRADES = "trades";
+
     private static final Logger LOG = LoggerFactory.getLogger(CqlSink.class);
-    private static final int MAX_IN_FLIGHT = 128;
+    private static final int MAX_TRADE_REQUESTS = 128;
+    /** Of all parts together. This is about a minute at 1,000 orders/s. */
+    private static final long MAX_BACKLOG_BYTES = 32 << 20;
     /** A store whose sync is late holds writes back, ScyllaDB after two periods; so after three the log is on disk. */
     private static final long SYNC_PERIODS = 3;
 
@@ -54,17 +66,20 @@ public final class CqlSink implements EventSink
     private final Consumer<FailPoint> failPoints;
     private final WriterFence fence;
     private final KeyRange range;
-    private final HistoryCoverage history;
-    private final HistoryCoverage sums;
+    private final TradeRows trades;
     private final EventView view = new EventView();
     private CqlSession session;
     private StatementRunner runner;
     private RowStatements statements;
-    private RowMapper mapper;
+    private BacklogRows backlogRows;
+    private EventBacklog backlog;
+    private BacklogWriter writer;
     private NodeWatch nodes;
     private String otherWriter;
-    private SinkPosition held;
+    private boolean hasChain;
     private SyncedPosition synced;
+    private volatile SinkPosition held;
+    private volatile Listener listener;
 
     /**
      * @param configuration with the contact points and the keyspace.
@@ -93,8 +108,7 @@ public final class CqlSink implements EventSink
         final Consumer<FailPoint> failPoints)
     {
         this.range = range;
-        this.history = new HistoryCoverage(HistoryCoverage.HISTORY, range);
-        this.sums = new HistoryCoverage(HistoryCoverage.SUMS, range);
+        this.trades = new TradeRows(System::currentTimeMillis, range);
         this.failPoints = failPoints;
         this.configuration = configuration;
         this.status = status;
@@ -126,25 +140,71 @@ public final class CqlSink implements EventSink
     @Override
     public SinkPosition takeTurn()
     {
+        closeWriter();
         // Before the position is read: a crash between the two would make it untrue.
         nodes = new NodeWatch(session);
         otherWriter = fence.take(new SessionWriterRows(session, configuration.cqlKeyspace()));
-        runner = new StatementRunner(session, status, MAX_IN_FLIGHT, nodes::isUnchanged);
+        runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::isUnchanged);
         final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
         synced = new SyncedPosition(
             progress.onDisk(), SYNC_PERIODS * TimeUnit.MILLISECONDS.toNanos(configuration.cqlSyncPeriodMs()));
         held = progress.acknowledged(nodes.name());
+        hasChain = 0 != held.chainId();
+        status.trades(held.eventSeq());
         if (null == otherWriter)
         {
-            mapper = new RowMapper(
-                System::currentTimeMillis, new SessionRows(session, configuration.cqlKeyspace()), range);
-            for (final HistoryCoverage coverage : List.of(history, sums))
-            {
-                coverage.open(progress, held.eventSeq());
-                session.execute(statements.bind(coverage.row(held.eventSeq())));
-            }
+            startWriter(progress);
         }
         return held;
+    }
+
+    private void startWriter(final StoreProgress progress)
+    {
+        final StoredRows store = new SessionRows(session, configuration.cqlKeyspace());
+        backlog = new EventBacklog(
+            MAX_BACKLOG_BYTES / range.count(), configuration.batchMaxEvents(),
+            TimeUnit.MILLISECONDS.toNanos(configuration.cqlBatchIntervalMs()));
+        final BacklogWriter started = new BacklogWriter(
+            "sink-" + name() + "-backlog", backlog,
+            new StatementRunner(session, status, configuration.cqlMaxInFlight(), nodes::isUnchanged), new Backlog());
+        backlogRows = new BacklogRows(configuration, range, statements.copy(), (keys) ->
+        {
+            if (!keys.isEmpty())
+            {
+                started.awaitEarlierRows();
+            }
+            return store.read(keys);
+        });
+        backlogRows.open(progress, held.eventSeq()).forEach(session::execute);
+        writer = started;
+        writer.start();
+    }
+
+    /** Runs on the backlog's thread. */
+    private final class Backlog implements BacklogWriter.Target
+    {
+        @Override
+        public void sendRows(final List<SettlementEvent> batch, final StatementRunner to) throws InterruptedException
+        {
+            backlogRows.send(batch, to);
+        }
+
+        @Override
+        public Statement<?> progress(final SettlementEvent last)
+        {
+            failPoints.accept(FailPoint.ROWS_DURABLE);
+            // Another bridge may have emptied the store meanwhile: then it must not say that it has all up to here.
+            fence.renew();
+            return progressStatement(range.rowId(MAIN), SinkPosition.after(last));
+        }
+
+        @Override
+        public void onProgress(final SettlementEvent last, final int events)
+        {
+            failPoints.accept(FailPoint.PROGRESS_DURABLE);
+            held = SinkPosition.after(last);
+            listener.onDurable(last, events);
+        }
     }
 
     /**
@@ -161,61 +221,79 @@ public final class CqlSink implements EventSink
     @Override
     public long batchIntervalNs()
     {
-        return TimeUnit.MILLISECONDS.toNanos(configuration.cqlBatchIntervalMs());
+        return TimeUnit.MILLISECONDS.toNanos(configuration.cqlTradesIntervalMs());
     }
 
     @Override
     public void write(final List<SettlementEvent> batch) throws InterruptedException
     {
+        append(batch, Listener.NONE);
+        flush();
+    }
+
+    @Override
+    public void append(final List<SettlementEvent> batch, final Listener durability) throws InterruptedException
+    {
+        listener = durability;
         fence.renew();
-        if (0 == held.chainId())
-        {
-            // Whose rows they are must be known before the first is there.
-            writeProgress(range.rowId(MAIN), new SinkPosition(batch.get(0).chainId(), Checkpoint.START));
-        }
         try
         {
-            sendRows(batch);
+            backlog.requireSound();
+            if (!hasChain)
+            {
+                // Whose rows they are must be known before the first is there.
+                writeProgress(range.rowId(MAIN), new SinkPosition(batch.get(0).chainId(), Checkpoint.START));
+                hasChain = true;
+            }
+            final SettlementEvent last = batch.get(batch.size() - 1);
+            statements.send(
+                trades.map(batch), RowBatch.timeOf(view.wrap(last.buffer(), 0).header().clusterTimeNs()),
+                Instant.now(), runner::send);
             runner.await();
-            failPoints.accept(FailPoint.ROWS_DURABLE);
-            // Another bridge may have emptied the store meanwhile: then it must not say that it has all up to here.
+            status.trades(last.eventSeq());
             fence.renew();
+            // It is awaited with the next batch, or by the next check.
+            runner.send(progressStatement(range.rowId(TRADES), SinkPosition.after(last)));
+            backlog.put(batch);
         }
         catch (final SinkHaltedException ex)
         {
-            if (!CqlSchema.exists(session, configuration))
-            {
-                throw new IllegalStateException("the keyspace is gone, and will be filled again", ex);
-            }
-            throw ex;
+            throw unlessKeyspaceIsGone(ex);
         }
-        final SinkPosition position = SinkPosition.after(batch.get(batch.size() - 1));
-        writeProgress(range.rowId(MAIN), position);
-        failPoints.accept(FailPoint.PROGRESS_DURABLE);
-        held = position;
     }
 
-    private void sendRows(final List<SettlementEvent> batch) throws InterruptedException
+    @Override
+    public void flush() throws InterruptedException
     {
-        final SettlementEvent last = batch.get(batch.size() - 1);
-        history.begin(batch.get(0));
-        sums.begin(batch.get(0));
-        final List<Row> rows = mapper.map(batch, sums.wholeAfter());
-        rows.add(history.row(last.eventSeq()));
-        rows.add(sums.row(last.eventSeq()));
-        statements.send(
-            rows, RowBatch.timeOf(view.wrap(last.buffer(), 0).header().clusterTimeNs()), Instant.now(), runner::send);
+        try
+        {
+            runner.await();
+            backlog.flush();
+        }
+        catch (final SinkHaltedException ex)
+        {
+            throw unlessKeyspaceIsGone(ex);
+        }
+    }
+
+    private RuntimeException unlessKeyspaceIsGone(final SinkHaltedException rejection)
+    {
+        return CqlSchema.exists(session, configuration) ?
+            rejection : new IllegalStateException("the keyspace is gone, and will be filled again", rejection);
     }
 
     @Override
     public void skip(final SettlementEvent event, final String reason) throws InterruptedException
     {
+        flush();
         final SinkPosition position = SinkPosition.after(event);
-        runner.run(List.of(SimpleStatement.newInstance(
+        runner.send(SimpleStatement.newInstance(
             "INSERT INTO " + configuration.cqlKeyspace() + ".skipped_events (id, event_seq, reason, skipped_at) " +
-            "VALUES (?, ?, ?, ?)", MAIN, event.eventSeq(), reason, Instant.now()).setIdempotent(true),
-            statements.bind(history.row(event.eventSeq())), statements.bind(sums.row(event.eventSeq()))));
+            "VALUES (?, ?, ?, ?)", MAIN, event.eventSeq(), reason, Instant.now()).setIdempotent(true));
+        runner.run(backlogRows.skip(event.eventSeq()));
+        writeProgress(range.rowId(TRADES), position);
         writeProgress(range.rowId(MAIN), position);
+        status.trades(event.eventSeq());
         held = position;
     }
 
@@ -230,7 +308,12 @@ public final class CqlSink implements EventSink
 
     private void writeProgress(final String id, final SinkPosition position) throws InterruptedException
     {
-        runner.run(List.of(statements.bind(RowMapper.progress(id, position, nodes.name(), Instant.now()))));
+        runner.run(List.of(progressStatement(id, position)));
+    }
+
+    private Statement<?> progressStatement(final String id, final SinkPosition position)
+    {
+        return statements.bind(RowMapper.progress(id, position, nodes.name(), Instant.now()));
     }
 
     @Override
@@ -241,13 +324,24 @@ public final class CqlSink implements EventSink
             return synced.position();
         }
         fence.renew();
-        if (nodes.isUnchanged() && synced.advance(held, System.nanoTime()))
+        try
         {
-            writeProgress(range.rowId(SYNCED), synced.position());
+            backlog.requireSound();
+            runner.await();
+            final SinkPosition acknowledged = held;
+            final long acknowledgedNs = System.nanoTime();
+            if (nodes.isUnchanged() && synced.advance(acknowledged, acknowledgedNs, nodes.unchangedUntilNs()))
+            {
+                writeProgress(range.rowId(SYNCED), synced.position());
+            }
+            if (!range.isAll() && 1 == range.number())
+            {
+                writeCommonProgress();
+            }
         }
-        if (!range.isAll() && 1 == range.number())
+        catch (final SinkHaltedException ex)
         {
-            writeCommonProgress();
+            throw unlessKeyspaceIsGone(ex);
         }
         return synced.position();
     }
@@ -256,12 +350,11 @@ public final class CqlSink implements EventSink
     private void writeCommonProgress() throws InterruptedException
     {
         final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
-        final Row historyRow = progress.commonCoverage(HistoryCoverage.HISTORY);
-        final Row sumsRow = progress.commonCoverage(HistoryCoverage.SUMS);
-        if (null != historyRow && null != sumsRow)
+        final List<Row> coverage = backlogRows.coverageIds().stream().map(progress::commonCoverage).toList();
+        if (coverage.stream().allMatch(Objects::nonNull))
         {
-            runner.run(List.of(statements.bind(historyRow), statements.bind(sumsRow)));
-            for (final String id : List.of(MAIN, SYNCED))
+            runner.run(coverage.stream().map(statements::bind).toList());
+            for (final String id : List.of(TRADES, MAIN, SYNCED))
             {
                 final SinkPosition common = progress.common(id, nodes.name());
                 if (null != common)
@@ -272,9 +365,16 @@ public final class CqlSink implements EventSink
         }
     }
 
+    private void closeWriter()
+    {
+        CloseHelper.close(writer);
+        writer = null;
+    }
+
     @Override
     public void close()
     {
+        closeWriter();
         if (null != session)
         {
             try

@@ -15,6 +15,10 @@ public final class HistoryCoverage
     static final String HISTORY = CqlSink.MAIN;
     /** The tables of {@link Sums}. */
     public static final String SUMS = "sums";
+    /** The tables of {@link OrderRows}, and user_trades. Absent unless they were omitted once. */
+    public static final String ORDERS = "orders";
+    /** The table balance_ledger. Absent unless it was omitted once. */
+    public static final String LEDGER = "ledger";
 
     private final EventView view = new EventView();
     private final String id;
@@ -32,6 +36,11 @@ public final class HistoryCoverage
         this.range = range;
     }
 
+    String id()
+    {
+        return id;
+    }
+
     /**
      * Find out who has written before.
      *
@@ -47,7 +56,8 @@ public final class HistoryCoverage
             if (row.getLong("since_seq") <= sinceSeq && row.getLong("event_seq") >= eventSeq)
             {
                 sinceSeq = row.getLong("since_seq");
-                sinceAt = row.getInstant("since_at");
+                // Before the first event is written, the column may still hold the time of an earlier coverage.
+                sinceAt = sinceSeq > row.getLong("event_seq") ? null : row.getInstant("since_at");
             }
         }
     }

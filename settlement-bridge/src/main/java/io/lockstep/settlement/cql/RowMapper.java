@@ -33,12 +33,13 @@ import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.SinkPosition;
+import io.lockstep.settlement.TableGroup;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.HashMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -66,12 +67,9 @@ public final class RowMapper
     private final Sums sums;
     private final StatisticsRows statistics;
     private final MoneyStates moneyStates;
-    private final Map<BalanceKey, LedgerLeg> balances = new HashMap<>();
-    private SettlementEvent current;
-
-    private record BalanceKey(long accountId, int assetId)
-    {
-    }
+    private final TradeRows trades;
+    private final Set<TableGroup> groups;
+    private final boolean hasStatistics;
 
     /** Rows for an empty store of today. */
     public RowMapper()
@@ -86,6 +84,16 @@ public final class RowMapper
      */
     RowMapper(final LongSupplier wallClockMs, final StoredRows store, final KeyRange range)
     {
+        this(wallClockMs, store, range, EnumSet.allOf(TableGroup.class));
+    }
+
+    /** Maps the rows of these groups of tables only. */
+    RowMapper(
+        final LongSupplier wallClockMs, final StoredRows store, final KeyRange range, final Set<TableGroup> groups)
+    {
+        this.groups = groups;
+        hasStatistics = groups.contains(TableGroup.STATISTICS);
+        trades = new TradeRows(wallClockMs, range);
         this.range = range;
         rows = new RowBatch(wallClockMs);
         reference = new ReferenceRows(rows);
@@ -114,7 +122,6 @@ public final class RowMapper
     List<Row> map(final List<SettlementEvent> batch, final Instant wholeAfter)
     {
         rows.clear();
-        balances.clear();
         moneyStates.clear();
         sums.begin(wholeAfter);
         for (final SettlementEvent event : batch)
@@ -122,13 +129,16 @@ public final class RowMapper
             map(event);
         }
         final List<Row> all = rows.finish();
-        balances.values().forEach((leg) -> all.add(balance(leg)));
-        if (!range.isAll())
+        all.removeIf((row) -> !groups.contains(row.table().group()) || !range.contains(row));
+        if (groups.contains(TableGroup.TRADES))
         {
-            all.removeIf((row) -> !range.contains(row));
+            all.addAll(trades.map(batch));
         }
-        all.addAll(sums.finish());
-        all.addAll(moneyStates.finish());
+        if (hasStatistics)
+        {
+            all.addAll(sums.finish());
+            all.addAll(moneyStates.finish());
+        }
         return all;
     }
 
@@ -155,9 +165,11 @@ public final class RowMapper
     {
         view.wrap(event.buffer(), 0);
         rows.begin(view.header());
-        current = event;
         EventDispatcher.dispatch(view, listener);
-        LedgerLegs.forEach(view, this::leg);
+        if (groups.contains(TableGroup.LEDGER))
+        {
+            LedgerLegs.forEach(view, this::leg);
+        }
     }
 
     private void accepted(final OrderAcceptedDecoder order)
@@ -202,68 +214,20 @@ public final class RowMapper
             .set("counterparty_user_id", RowBatch.optional(leg.counterpartyAccountId(), LedgerLeg.NO_ACCOUNT))
             .set("note", leg.note().isEmpty() ? null : leg.note())
             .set("created_at", rows.time());
-        balances.put(new BalanceKey(leg.accountId(), leg.assetId()), leg);
     }
 
-    private static Row balance(final LedgerLeg leg)
+    private void trade(final TradeDecoder trade)
     {
-        return Row.of(Table.BALANCES, MUTABLE_BASE_MICROS + leg.eventSeq())
-            .set("user_id", leg.accountId())
-            .set("asset_id", leg.assetId())
-            .set("avail", leg.available())
-            .set("frozen", leg.held())
-            .set("version", leg.version())
-            .set("event_seq", leg.eventSeq())
-            .set("updated_at", RowBatch.timeOf(leg.clusterTimeNs()));
-    }
-
-    private void trade(final SettlementEvent event, final TradeDecoder trade)
-    {
-        settledTrade(event, trade);
         history.trade(trade);
-        statistics.trade(trade);
+        if (hasStatistics)
+        {
+            statistics.trade(trade);
+        }
         for (final Side side : new Side[]{Side.BUY, Side.SELL})
         {
             userTrade(trade, side);
             orders.filled(trade, side);
         }
-    }
-
-    private void settledTrade(final SettlementEvent event, final TradeDecoder trade)
-    {
-        rows.add(Table.SETTLED_TRADES)
-            .set("trade_id", trade.tradeId())
-            .set("output_sequence", rows.eventSeq())
-            .set("match_seq", trade.tradeId())
-            .set("instrument_id", trade.instrumentId())
-            .set("buy_order_id", trade.buyerOrderId())
-            .set("sell_order_id", trade.sellerOrderId())
-            .set("buyer_user_id", trade.buyerAccountId())
-            .set("seller_user_id", trade.sellerAccountId())
-            .set("taker_side", rows.word(trade.takerSide()))
-            .set("price", trade.price())
-            .set("quantity", trade.quantity())
-            .set("base_amount", trade.baseAmount())
-            .set("quote_amount", trade.quoteAmount())
-            .set("base_asset_id", trade.baseAssetId())
-            .set("quote_asset_id", trade.quoteAssetId())
-            .set("buyer_fee", trade.buyerFee())
-            .set("seller_fee", trade.sellerFee())
-            .set("buyer_refund", trade.buyerRefund())
-            // A seller holds what it sells, to the unit: there is nothing to give back with a fill.
-            .set("seller_refund", 0L)
-            .set("buyer_base_version", trade.buyerBase().version())
-            .set("buyer_quote_version", trade.buyerQuote().version())
-            .set("seller_base_version", trade.sellerBase().version())
-            .set("seller_quote_version", trade.sellerQuote().version())
-            .set("buyer_base_balance_after", trade.buyerBase().available())
-            .set("buyer_quote_balance_after", trade.buyerQuote().available())
-            .set("seller_base_balance_after", trade.sellerBase().available())
-            .set("seller_quote_balance_after", trade.sellerQuote().available())
-            .set("settled_at", rows.time())
-            .set("trade_date", date(rows.time()))
-            .set("auction", Bool.TRUE == trade.auction())
-            .set("chain_hash", Long.toUnsignedString(event.chainHash()));
     }
 
     /**
@@ -404,7 +368,7 @@ public final class RowMapper
         @Override
         public void onTrade(final TradeDecoder decoder)
         {
-            trade(current, decoder);
+            trade(decoder);
         }
 
         @Override

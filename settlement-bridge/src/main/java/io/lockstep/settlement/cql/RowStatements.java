@@ -67,6 +67,19 @@ final class RowStatements
         }
     }
 
+    private RowStatements(final RowStatements other)
+    {
+        maxPartitions = other.maxPartitions;
+        inserts.putAll(other.inserts);
+        retentionSeconds.putAll(other.retentionSeconds);
+    }
+
+    /** The same prepared statements, for another thread. */
+    RowStatements copy()
+    {
+        return new RowStatements(this);
+    }
+
     /**
      * Make statements of the rows of a batch. Each is given away at once, so that the store has work while the next are
      * made. Rows are kept from the time of the batch's last event on, whenever they are written. What is older than
@@ -135,7 +148,7 @@ final class RowStatements
         requestPartitions = 0;
     }
 
-    /** One row by itself. */
+    /** One row by itself. Any thread may bind the rows of tables that never expire. */
     BoundStatement bind(final Row row)
     {
         final BoundStatementBuilder builder = inserts.get(row.table()).boundStatementBuilder();
@@ -146,10 +159,9 @@ final class RowStatements
             set(builder, i, null != values[i] && "varint".equals(types.get(i)) ? Sums.big(values[i]) : values[i]);
         }
         builder.setLong(values.length, row.timestampMicros());
-        final Integer seconds = secondsLeft.get(row.table().kind());
-        if (null != seconds)
+        if (retentionSeconds.containsKey(row.table().kind()))
         {
-            builder.setInt(values.length + 1, seconds);
+            builder.setInt(values.length + 1, secondsLeft.get(row.table().kind()));
         }
         return builder.build();
     }

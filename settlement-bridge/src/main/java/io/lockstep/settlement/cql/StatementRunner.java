@@ -31,12 +31,17 @@ final class StatementRunner
 
     private final CqlSession session;
     private final SinkStatus status;
-    private final int maxInFlight;
     private final Runnable beforeRepeat;
     private final Semaphore permits;
-    private final Queue<Statement<?>> failed = new ConcurrentLinkedQueue<>();
+    private final Semaphore completions = new Semaphore(0);
+    private final Queue<Request> failed = new ConcurrentLinkedQueue<>();
     private final AtomicReference<Throwable> lastFailure = new AtomicReference<>();
     private final AtomicReference<Throwable> fatal = new AtomicReference<>();
+    private int uncompleted;
+
+    private record Request(Statement<?> statement, Runnable onAcknowledged)
+    {
+    }
 
     /**
      * @param session      to run them in.
@@ -47,11 +52,22 @@ final class StatementRunner
     StatementRunner(
         final CqlSession session, final SinkStatus status, final int maxInFlight, final Runnable beforeRepeat)
     {
+        this(session, status, new Semaphore(maxInFlight), beforeRepeat);
+    }
+
+    private StatementRunner(
+        final CqlSession session, final SinkStatus status, final Semaphore permits, final Runnable beforeRepeat)
+    {
         this.session = session;
         this.status = status;
-        this.maxInFlight = maxInFlight;
         this.beforeRepeat = beforeRepeat;
-        this.permits = new Semaphore(maxInFlight);
+        this.permits = permits;
+    }
+
+    /** A runner that shares this one's bound on requests, and is awaited separately. */
+    StatementRunner sibling()
+    {
+        return new StatementRunner(session, status, permits, beforeRepeat);
     }
 
     /**
@@ -70,8 +86,16 @@ final class StatementRunner
     /** Begin with one, as soon as there is room. The sink gives up this runner when that throws. */
     void send(final Statement<?> statement) throws InterruptedException
     {
+        send(statement, null);
+    }
+
+    /** The callback runs on the driver's thread, before {@link #await} returns. It must not throw. */
+    void send(final Statement<?> statement, final Runnable onAcknowledged) throws InterruptedException
+    {
         permits.acquire();
-        session.executeAsync(statement).whenComplete((result, failure) -> onDone(statement, failure));
+        uncompleted++;
+        final Request request = new Request(statement, onAcknowledged);
+        session.executeAsync(statement).whenComplete((result, failure) -> onDone(request, failure));
     }
 
     /** Wait until all that were sent are acknowledged. */
@@ -79,15 +103,18 @@ final class StatementRunner
     {
         for (long backoffNs = MIN_BACKOFF_NS;; backoffNs = Math.min(MAX_BACKOFF_NS, backoffNs * 2))
         {
-            permits.acquire(maxInFlight);
-            permits.release(maxInFlight);
+            completions.acquire(uncompleted);
+            uncompleted = 0;
             if (null != fatal.get())
             {
                 throw new SinkHaltedException("the store refuses a statement: " + fatal.get());
             }
             if (failed.isEmpty())
             {
-                status.running();
+                if (MIN_BACKOFF_NS != backoffNs)
+                {
+                    status.running();
+                }
                 return;
             }
             final Throwable cause = lastFailure.get();
@@ -97,7 +124,7 @@ final class StatementRunner
                 LOG.warn("{} statements will be repeated until the store takes them: {}", failed.size(),
                     cause.toString());
             }
-            final List<Statement<?>> pending = new ArrayList<>(failed);
+            final List<Request> pending = new ArrayList<>(failed);
             failed.clear();
             LockSupport.parkNanos(backoffNs);
             if (Thread.interrupted())
@@ -105,14 +132,14 @@ final class StatementRunner
                 throw new InterruptedException();
             }
             beforeRepeat.run();
-            for (final Statement<?> statement : pending)
+            for (final Request request : pending)
             {
-                send(statement);
+                send(request.statement(), request.onAcknowledged());
             }
         }
     }
 
-    private void onDone(final Statement<?> statement, final Throwable failure)
+    private void onDone(final Request request, final Throwable failure)
     {
         if (null != failure)
         {
@@ -121,8 +148,13 @@ final class StatementRunner
                 fatal.set(failure);
             }
             lastFailure.set(failure);
-            failed.add(statement);
+            failed.add(request);
+        }
+        else if (null != request.onAcknowledged())
+        {
+            request.onAcknowledged().run();
         }
         permits.release();
+        completions.release();
     }
 }

@@ -34,15 +34,16 @@ final class SyncedPosition
     }
 
     /**
-     * @param held  position that the store has acknowledged.
-     * @param nowNs any clock; no node has crashed up to now.
+     * @param held          position that the store has acknowledged.
+     * @param heldNs        a time at which it had done so.
+     * @param soundUntilNs  no node has crashed up to this time.
      * @return whether the synced position has moved.
      */
-    boolean advance(final SinkPosition held, final long nowNs)
+    boolean advance(final SinkPosition held, final long heldNs, final long soundUntilNs)
     {
         final SinkPosition before = position;
-        waiting.add(new Held(held, nowNs));
-        while (!waiting.isEmpty() && nowNs - waiting.peek().timeNs() >= delayNs)
+        waiting.add(new Held(held, heldNs));
+        while (!waiting.isEmpty() && (0 == delayNs || soundUntilNs - waiting.peek().timeNs() >= delayNs))
         {
             position = waiting.poll().position();
         }

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.settlement.RecordKind;
+import io.lockstep.settlement.TableGroup;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,6 +144,21 @@ public enum Table
             case CANDLES, ACCOUNT_STATISTICS -> RecordKind.STATISTICS;
             case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, BALANCES, FILLED_BUCKETS, HISTORY_PROGRESS,
                 SETTLEMENT_PROGRESS -> RecordKind.STATE;
+        };
+    }
+
+    /** The tables with which it is written or omitted. */
+    public TableGroup group()
+    {
+        return switch (this)
+        {
+            case SETTLED_TRADES, BALANCES -> TableGroup.TRADES;
+            case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, HISTORY_PROGRESS, SETTLEMENT_PROGRESS -> TableGroup.REFERENCE;
+            case BALANCE_LEDGER -> TableGroup.LEDGER;
+            case ORDERS, ORDER_HISTORY, USER_TRADES, ORDER_LISTS, TRAILING_STOPS, MARKET_TRADES, MONEY_MOVEMENTS,
+                WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, FILLED_BUCKETS -> TableGroup.HISTORY;
+            case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS, DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS ->
+                TableGroup.STATISTICS;
         };
     }
 

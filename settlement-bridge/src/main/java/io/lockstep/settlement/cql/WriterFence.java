@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * A bridge has parts of its own. It takes others only while nobody writes them, and gives them back when the bridge
  * whose own they are asks for them, in a second row.
  * <p>
- * What a former writer still sends is harmless: rows are the same whoever writes them. Single-threaded.
+ * What a former writer still sends is harmless: rows are the same whoever writes them. Thread-safe.
  */
 final class WriterFence
 {
@@ -63,7 +63,7 @@ final class WriterFence
      * @param newRows to use from now on.
      * @return who writes instead, or null when this bridge does.
      */
-    String take(final WriterRows newRows)
+    synchronized String take(final WriterRows newRows)
     {
         rows = newRows;
         isHeld = false;
@@ -130,7 +130,7 @@ final class WriterFence
      * @throws IllegalStateException when another bridge has become the writer or should, or the store has forgotten who
      *                               is.
      */
-    void renew()
+    synchronized void renew()
     {
         if (nanoClock.getAsLong() - renewedNs < (isShared ? SHARED_RENEWED_EVERY_NS : RENEWED_EVERY_NS))
         {
@@ -158,7 +158,11 @@ final class WriterFence
         }
         catch (final QueryValidationException ex)
         {
-            throw new IllegalStateException("the keyspace is gone, and will be filled again", ex);
+            if (CqlSessions.isPermanent(ex))
+            {
+                throw new IllegalStateException("the keyspace is gone, and will be filled again", ex);
+            }
+            renewedNs = nanoClock.getAsLong();
         }
         catch (final DriverException ex)
         {
@@ -168,7 +172,7 @@ final class WriterFence
     }
 
     /** Let another bridge write at once. */
-    void release()
+    synchronized void release()
     {
         if (isHeld)
         {

@@ -3,6 +3,10 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.Checkpoint;
+import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.OlderHistory.Dropped;
+import io.lockstep.gateway.store.StoredHistory;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.SettlementEvent;
@@ -14,11 +18,13 @@ import io.lockstep.settlement.verify.EventModel;
 import io.lockstep.settlement.verify.StoreCheck;
 import io.lockstep.settlement.verify.StoreReader;
 import io.lockstep.settlement.verify.StreamCheck;
+import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
@@ -26,11 +32,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -124,6 +133,87 @@ class CqlSinkTest
             assertEquals(rows.stream().filter((row) -> row.table() == table).count(),
                 count(configuration("resume"), table.cqlName()), table.cqlName());
         }
+    }
+
+    private static long progress(final SettlementConfiguration configuration, final String id)
+    {
+        try (CqlSession session = CqlSessions.open(configuration))
+        {
+            return PagedRows.one(session, SimpleStatement.newInstance("SELECT event_seq FROM " +
+                configuration.cqlKeyspace() + ".settlement_progress WHERE id = ?", id)).getLong(0);
+        }
+    }
+
+    private long expectedRows(final Table table)
+    {
+        return new RowMapper().map(events).stream().filter((row) -> row.table() == table).count();
+    }
+
+    @Test
+    void shouldWriteTradesAndBalancesWhileTheOtherTablesAreStuck() throws Exception
+    {
+        final SettlementConfiguration configuration = configuration("ahead");
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        final List<Long> durable = new CopyOnWriteArrayList<>();
+        try (CqlSink sink = new CqlSink(configuration, status, "test", KeyRange.ALL, (point) -> released.join()))
+        {
+            sink.open();
+            for (int i = 0; i < events.size(); i += 500)
+            {
+                sink.append(
+                    events.subList(i, Math.min(i + 500, events.size())), (last, count) -> durable.add(last.eventSeq()));
+            }
+            assertEquals(0, sink.check().eventSeq());
+            assertEquals(events.size(), status.tradesEventSeq());
+            assertEquals(events.size(), progress(configuration, CqlSink.TRADES));
+            assertEquals(0, progress(configuration, CqlSink.MAIN));
+            assertEquals(expectedRows(Table.SETTLED_TRADES), count(configuration, "settled_trades"));
+            assertEquals(expectedRows(Table.BALANCES), count(configuration, "balances"));
+            assertEquals(List.of(), durable);
+
+            released.complete(null);
+            sink.flush();
+            assertEquals(events.size(), progress(configuration, CqlSink.MAIN));
+            assertEquals(events.size(), durable.get(durable.size() - 1));
+        }
+        assertEquals(List.of(), broken(configuration));
+    }
+
+    @Test
+    void shouldOmitGroupsOfTablesAndFillThemByAReset() throws Exception
+    {
+        final SettlementConfiguration lean = TestConfiguration.with("cql.contact", cassandra.contact(),
+            "cql.keyspace", "lean", "cql.sync.ms", "0", "cql.tables.omit", "ledger, history,statistics");
+        final SettlementConfiguration whole = configuration("lean");
+        try (CqlSink sink = new CqlSink(lean, status, "test"))
+        {
+            sink.open();
+            write(sink, 0, 2_000);
+        }
+        try (StoredHistory history = new StoredHistory(
+                List.of(whole.cqlContacts()), "datacenter1", "lean", whole.cqlAccess(), SystemNanoClock.INSTANCE);
+            CqlSession session = CqlSessions.open(lean))
+        {
+            assertTrue(history.isThere());
+            final Executable query = () -> history.trades(
+                1001, HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1), new Dropped(events.get(0).chainId(), 1, 0));
+            for (final Table table : Table.values())
+            {
+                final boolean isEmpty = null == PagedRows.one(
+                    session, SimpleStatement.newInstance("SELECT * FROM lean." + table.cqlName() + " LIMIT 1"));
+                assertEquals(lean.cqlOmittedGroups().contains(table.group()), isEmpty, table.cqlName());
+            }
+            assertEquals(-1127, assertThrows(ApiException.class, query).code());
+            try (CqlSink all = new CqlSink(whole, status, "test"))
+            {
+                all.open();
+                write(all, 2_000, events.size());
+                assertEquals(-1127, assertThrows(ApiException.class, query).code(), "the older rows are missing");
+                write(all, 0, events.size());
+            }
+            assertDoesNotThrow(query);
+        }
+        assertEquals(expectedRows(Table.BALANCE_LEDGER), count(whole, "balance_ledger"));
     }
 
     @Test

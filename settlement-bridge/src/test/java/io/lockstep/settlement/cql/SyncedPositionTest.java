@@ -19,21 +19,21 @@ class SyncedPositionTest
     void shouldFollowWhatWasHeldLongEnoughAgo()
     {
         final SyncedPosition synced = new SyncedPosition(at(5), 20);
-        assertFalse(synced.advance(at(10), 100));
-        assertFalse(synced.advance(at(11), 119));
+        assertFalse(synced.advance(at(10), 100, 100));
+        assertFalse(synced.advance(at(11), 119, 119));
         assertEquals(at(5), synced.position());
-        assertTrue(synced.advance(at(12), 120));
+        assertTrue(synced.advance(at(12), 120, 120));
         assertEquals(at(10), synced.position());
-        assertTrue(synced.advance(at(12), 141));
+        assertTrue(synced.advance(at(12), 141, 141));
         assertEquals(at(12), synced.position());
-        assertFalse(synced.advance(at(12), 200), "nothing new");
+        assertFalse(synced.advance(at(12), 200, 200), "nothing new");
     }
 
     @Test
     void shouldFollowAtOnceWhereTheStoreSyncsFirst()
     {
         final SyncedPosition synced = new SyncedPosition(SinkPosition.EMPTY, 0);
-        assertTrue(synced.advance(at(10), 100));
+        assertTrue(synced.advance(at(10), 100, 100));
         assertEquals(at(10), synced.position());
     }
 }

@@ -34,6 +34,17 @@ record Coverage(long sinceSeq, Instant since)
         return new Coverage(row.getLong(0), row.isNull(1) ? Instant.now() : row.getInstant(1));
     }
 
+    /** The tables of orders and fills are whole unless the bridge omits them, or once did. */
+    static void requireOrders(final StoreSession store, final long progressEventSeq)
+    {
+        final Row row = store.select("since_seq, event_seq FROM KS.history_progress WHERE id = ?", "orders").one();
+        if (null != row && (row.getLong(0) > 1 || row.getLong(1) < progressEventSeq))
+        {
+            throw ApiErrors.tooFarBack(
+                "the store was told to omit old orders and trades; an administrator can have it filled with them");
+        }
+    }
+
     boolean isWhole()
     {
         return sinceSeq <= 1;

@@ -168,6 +168,7 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
             throw ApiErrors.busy("the store has the events up to " + progress.getLong(1) + ", this needs " +
                 (Long.MAX_VALUE == dropped.eventSeq() ? "later ones" : "those up to " + dropped.eventSeq()));
         }
+        Coverage.requireOrders(store, progress.getLong(1));
     }
 
     private static <T> List<T> oldestFirst(final HistoryQuery query, final List<T> found)
