@@ -56,6 +56,12 @@ public final class RunningSink implements AutoCloseable
         return null == status.position() ? NOT_OPEN : status.position().eventSeq();
     }
 
+    /** The last event whose trade and balances the CQL store has. */
+    public long tradesSeq()
+    {
+        return status.tradesEventSeq();
+    }
+
     /**
      * Wait until the store has an event.
      *

@@ -36,7 +36,7 @@ final class BridgeProbe implements AutoCloseable
     private final NanoClock clock;
     private final Histogram intervals = new Histogram(3);
     private final Thread thread = new Thread(this::watch, "bridge-probe");
-    private volatile RowTracker tracker;
+    private volatile SettlementAges tracker;
     private volatile Sight sight;
     private volatile String lastError;
     private volatile boolean isClosed;
@@ -79,7 +79,7 @@ final class BridgeProbe implements AutoCloseable
     /**
      * @param rowTracker to tell of progress from now on; null for none.
      */
-    void tracker(final RowTracker rowTracker)
+    void tracker(final SettlementAges rowTracker)
     {
         tracker = rowTracker;
     }
@@ -182,10 +182,10 @@ final class BridgeProbe implements AutoCloseable
                 intervals.recordValue(atNs - sight.atNs);
             }
         }
-        final RowTracker current = tracker;
+        final SettlementAges current = tracker;
         if (null != current)
         {
-            current.onProgress(bridge.cqlEventSeq(), atNs);
+            current.onStatus(bridge, atNs);
         }
         sight = new Sight(bridge, atNs, askedNs);
     }

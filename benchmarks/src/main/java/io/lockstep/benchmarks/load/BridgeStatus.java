@@ -12,8 +12,9 @@ import java.io.IOException;
  * @param tailEventSeq  last event it has received.
  * @param kafkaEventSeq last event that Kafka holds.
  * @param cqlEventSeq   last event whose rows, and all rows before, the database has acknowledged.
+ * @param tradesEventSeq the same for settled_trades and balances alone.
  */
-record BridgeStatus(long tailEventSeq, long kafkaEventSeq, long cqlEventSeq)
+record BridgeStatus(long tailEventSeq, long kafkaEventSeq, long cqlEventSeq, long tradesEventSeq)
 {
     private static final JsonFactory JSON = new JsonFactory();
 
@@ -27,6 +28,7 @@ record BridgeStatus(long tailEventSeq, long kafkaEventSeq, long cqlEventSeq)
         long tail = -1;
         long kafka = -1;
         long cql = -1;
+        long trades = -1;
         try (JsonParser parser = JSON.createParser(json))
         {
             String part = "";
@@ -48,13 +50,18 @@ record BridgeStatus(long tailEventSeq, long kafkaEventSeq, long cqlEventSeq)
                     kafka = "kafka".equals(part) ? parser.getLongValue() : kafka;
                     cql = "cql".equals(part) ? parser.getLongValue() : cql;
                 }
+                else if ("cql".equals(part) && JsonToken.VALUE_NUMBER_INT == token &&
+                    "tradesEventSeq".equals(parser.currentName()))
+                {
+                    trades = parser.getLongValue();
+                }
             }
         }
         if (tail < 0 || kafka < 0 || cql < 0)
         {
             throw new IOException("status page has no eventSeq of tail, kafka and cql");
         }
-        return new BridgeStatus(tail, kafka, cql);
+        return new BridgeStatus(tail, kafka, cql, Math.max(trades, cql));
     }
 
     /**

@@ -126,7 +126,8 @@ final class LoadOptions
         " (default: ${DEFAULT-VALUE}).")
     int connections;
 
-    @Option(names = "--rows", description = "Time the rows in the database as well, by the bridge's progress.")
+    @Option(names = "--rows",
+        description = "Time the Kafka records and the rows in the database as well, by the bridge's progress.")
     boolean isTimingRows;
 
     @Option(names = "--row-poll", defaultValue = "20", paramLabel = "MS",

@@ -21,6 +21,8 @@ final class LoadResult
 
     /** New order due → first report of it. */
     final Histogram ack = histogram();
+    /** The same by minute; null until the run begins. */
+    MinuteHistograms ackByMinute;
     /** New order due → report of its fill. */
     final Histogram trade = histogram();
     /** Cancel due → its answer. */

@@ -62,6 +62,7 @@ final class LoadRun implements FlightListener
         this.rows = rows;
         this.mix = new OrderMix(plan.accounts(), plan.restPercent());
         this.result = new LoadResult(plan);
+        result.ackByMinute = new MinuteHistograms(startNs);
         this.warmUpOrders = plan.warmUpOrders();
         this.orders = plan.orders();
     }
@@ -266,6 +267,7 @@ final class LoadRun implements FlightListener
             {
                 result.accepted++;
                 result.ack.recordValue(latencyNs);
+                result.ackByMinute.record(flight.intendedNs, latencyNs);
             }
         }
     }

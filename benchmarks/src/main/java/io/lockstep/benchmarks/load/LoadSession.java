@@ -151,14 +151,15 @@ final class LoadSession implements AutoCloseable
 
         final long startedMs = System.currentTimeMillis();
         final long startNs = System.nanoTime() + START_DELAY_NS;
-        final RowTracker rows = options.isTimingRows ? new RowTracker() : null;
-        if (null != rows)
+        final SettlementAges ages = options.isTimingRows ? new SettlementAges(startNs) : null;
+        final RowTracker rows = null == ages ? null : ages.rows();
+        if (null != ages)
         {
-            probe.tracker(rows);
+            probe.tracker(ages);
         }
         if (null != tail)
         {
-            tail.watch(runId, new Pace(startNs, ratePerSecond), plan.warmUpOrders(), rows);
+            tail.watch(runId, new Pace(startNs, ratePerSecond), plan.warmUpOrders(), ages);
         }
         if (null != readers)
         {
@@ -166,7 +167,7 @@ final class LoadSession implements AutoCloseable
         }
         final LoadResult result = new LoadRun(
             plan, startNs, transport, SystemNanoClock.INSTANCE, options.idleStrategy(),
-            null == rows || null != tail ? RowSink.NONE : rows).run();
+            null == ages || null != tail ? RowSink.NONE : ages).run();
         final long endedNs = System.nanoTime();
         final long endedMs = System.currentTimeMillis();
 
@@ -181,7 +182,7 @@ final class LoadSession implements AutoCloseable
         {
             readers.end(result.trades, options.durationS, lines, voidReasons);
         }
-        final long catchUpNs = null == probe ? 0 : settle(result, rows, endedNs, lines, voidReasons);
+        final long catchUpNs = null == probe ? 0 : settle(result, ages, endedNs, lines, voidReasons);
         if (null != options.histogramFile)
         {
             HistogramFile.write(
@@ -208,12 +209,12 @@ final class LoadSession implements AutoCloseable
     /** Wait for the bridge, then for the rows: an order whose rows never came is lost. */
     private long settle(
         final LoadResult result,
-        final RowTracker rows,
+        final SettlementAges ages,
         final long endedNs,
         final ResultLines lines,
         final List<String> voidReasons)
     {
-        final boolean isTailDone = null == tail || await(() -> seen(rows) >= result.accepted);
+        final boolean isTailDone = null == tail || await(() -> seen(ages.rows()) >= result.accepted);
         final long lastEventSeq = null == tail ? result.maxEventSeq : tail.eventSeq();
         final long doneNs = probe.awaitCaughtUp(lastEventSeq, CATCH_UP_TIMEOUT_NS);
         final long catchUpNs = doneNs < 0 ? -1 : Math.max(0, doneNs - endedNs);
@@ -226,12 +227,16 @@ final class LoadSession implements AutoCloseable
         {
             lines.addSeconds("bridge_catch_up_seconds", catchUpNs);
         }
-        if (null != rows)
+        if (null != ages)
         {
-            final boolean isComplete = isTailDone && await(() -> 0 == rows.missing());
-            final Histogram times = rows.rows();
-            lines.addMillis("row", times)
-                .add("row_poll_ms", options.rowPollMs)
+            final boolean isComplete = isTailDone && await(ages::isComplete);
+            final Histogram times = ages.rows().rows();
+            if (result.ackByMinute.count() > 1)
+            {
+                ages.printMinutes(progress, result.ackByMinute);
+            }
+            ages.addTo(lines, result.ackByMinute);
+            lines.add("row_poll_ms", options.rowPollMs)
                 .add("row_resolution_p99_ms", probe.intervalAtPercentile(99) / NANOS_PER_MILLI);
             if (!isComplete || times.getTotalCount() != result.accepted)
             {

@@ -27,10 +27,15 @@ final class RowTracker implements RowSink
 
     private final Queue<Order> inbox = new ConcurrentLinkedQueue<>();
     private final PriorityQueue<Order> waiting = new PriorityQueue<>();
-    private final Histogram rows = new Histogram(3);
+    private final MinuteHistograms rows;
     private long[] progressSeqs = new long[1024];
     private long[] progressNs = new long[1024];
     private int progressCount;
+
+    RowTracker(final long startNs)
+    {
+        rows = new MinuteHistograms(startNs);
+    }
 
     @Override
     public void onOrder(final long eventSeq, final long intendedNs)
@@ -87,7 +92,7 @@ final class RowTracker implements RowSink
 
     private void record(final Order order, final long nowNs)
     {
-        rows.recordValue(Math.max(0, nowNs - order.intendedNs));
+        rows.record(order.intendedNs, Math.max(0, nowNs - order.intendedNs));
     }
 
     /**
@@ -103,6 +108,12 @@ final class RowTracker implements RowSink
      */
     synchronized Histogram rows()
     {
-        return rows.copy();
+        return rows.between(0, Integer.MAX_VALUE);
+    }
+
+    /** The same for some minutes of the run. */
+    synchronized Histogram between(final int beginMinute, final int endMinute)
+    {
+        return rows.between(beginMinute, endMinute);
     }
 }

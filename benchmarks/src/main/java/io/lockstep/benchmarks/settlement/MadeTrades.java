@@ -34,6 +34,7 @@ final class MadeTrades implements AutoCloseable
     void add()
     {
         core.trade(trades++, nowNs());
+        journal.wakeReaders();
     }
 
     void add(final int count)

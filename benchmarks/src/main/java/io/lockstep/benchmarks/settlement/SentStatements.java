@@ -9,48 +9,48 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.session.Request;
 import com.datastax.oss.driver.api.core.tracker.RequestTracker;
 
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Keeps what the bridge's sessions write, while it is wanted. The driver makes it, from a system property, so the
- * bridge need not know of it. Thread safe.
+ * Counts the requests of the bridge's CQL sessions. The driver makes it, from a system property, so the bridge need not
+ * know of it. Thread-safe.
  */
 public final class SentStatements implements RequestTracker
 {
     /** The driver's setting, as a system property. */
     static final String PROPERTY = "datastax-java-driver.advanced.request-tracker.classes.0";
 
-    private static final List<Statement<?>> KEPT = new ArrayList<>();
-    private static boolean isWanted;
+    private static final Map<String, StoreTraffic> BY_TABLE = new TreeMap<>();
+    private static StoreTraffic total = StoreTraffic.NONE;
+    private static volatile boolean isCounting;
 
-    /**
-     * @param context of the session.
-     */
+    private final DriverContext context;
+
+    /** The driver asks for this constructor. */
     public SentStatements(final DriverContext context)
     {
-        // The driver asks for this constructor.
+        this.context = context;
     }
 
-    static void begin()
+    /** Counting takes time, so the turns that are timed do without it. */
+    static void count(final boolean isWanted)
     {
-        synchronized (KEPT)
-        {
-            KEPT.clear();
-            isWanted = true;
-        }
+        isCounting = isWanted;
     }
 
-    /** @return all inserts since the begin, in the order in which they were acknowledged. */
-    static List<Statement<?>> end()
+    /** All requests, with their bytes on the wire. */
+    static synchronized StoreTraffic total()
     {
-        synchronized (KEPT)
-        {
-            isWanted = false;
-            final List<Statement<?>> all = List.copyOf(KEPT);
-            KEPT.clear();
-            return all;
-        }
+        return total;
+    }
+
+    /** The rows of each table, with the bytes of their values. */
+    static synchronized Map<String, StoreTraffic> byTable()
+    {
+        return new TreeMap<>(BY_TABLE);
     }
 
     @Override
@@ -58,16 +58,29 @@ public final class SentStatements implements RequestTracker
         final Request request, final long latencyNanos, final DriverExecutionProfile profile, final Node node,
         final String prefix)
     {
-        if (request instanceof BoundStatement || request instanceof BatchStatement)
+        if (isCounting && request instanceof Statement<?> statement)
         {
-            synchronized (KEPT)
+            add(request instanceof BatchStatement batch ? batch : List.of(statement),
+                statement.computeSizeInBytes(context));
+        }
+    }
+
+    private static synchronized void add(final Iterable<? extends Statement<?>> statements, final int requestBytes)
+    {
+        long rows = 0;
+        for (final Statement<?> statement : statements)
+        {
+            if (statement instanceof BoundStatement bound &&
+                bound.getPreparedStatement().getQuery().startsWith("INSERT"))
             {
-                if (isWanted)
-                {
-                    KEPT.add((Statement<?>)request);
-                }
+                rows++;
+                BY_TABLE.merge(
+                    bound.getPreparedStatement().getVariableDefinitions().get(0).getTable().asInternal(),
+                    new StoreTraffic(1, 0, bound.getValues().stream().mapToInt(ByteBuffer::remaining).sum()),
+                    StoreTraffic::plus);
             }
         }
+        total = total.plus(new StoreTraffic(rows, 1, requestBytes));
     }
 
     @Override

@@ -25,19 +25,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
- * Measures the bridge's two sinks on stores of their own: their rates beside the stores' own clients, how old a trade
- * is when it can be queried, and how a backlog is caught up with.
+ * Measures the bridge's two sinks on stores of their own: trades a second, the cost of a trade, how old a trade is when
+ * it can be queried, and how a backlog is caught up with.
  */
 @Command(
     name = "bench settlement",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Start a Kafka and a Cassandra of its own. Measure how many events a second the bridge writes to each, in " +
-        "turns with Kafka's producer and Cassandra's driver alone, which send the same again. Then let trades come " +
-        "at a fixed rate, and measure how old they are when each store has them. Leaves nothing behind."},
+        "Start a Kafka and a Cassandra of its own. Measure how many trades a second the bridge writes to each, and " +
+        "count the rows, requests and bytes of a trade with its two orders. Then let trades come at a fixed rate, " +
+        "and measure how old they are when each store has them. Leaves nothing behind."},
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:all was stored", "1:not so, or it could not be done", "2:an option is wrong"})
 public final class SettlementBench implements Callable<Integer>
@@ -48,16 +49,15 @@ public final class SettlementBench implements Callable<Integer>
     /** A rate is sustained when the stores are no further behind at its end. */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final double SLOWER = 0.7;
-    /** The bridge has more code to compile than a client alone, and then runs for months. */
-    private static final int WARM_UP_ROUNDS = 5;
-    /** Cassandra gets one event of so many, because it is so much slower. */
-    private static final int CQL_SHARE = 10;
+    /** Bridge and stores have much code to compile, and then run for months. */
+    private static final int WARM_UP_ROUNDS = 3;
+    /** A table with a row for fewer than one in so many trades is not listed. */
+    private static final int LEAST_SHARE = 20;
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MIB = 1 << 20;
 
     @Option(names = "--trades", defaultValue = "50000", paramLabel = "N",
-        description = "Trades that each turn writes to Kafka; a tenth of them to Cassandra (default: " +
-        "${DEFAULT-VALUE}).")
+        description = "Trades that each turn writes to each store (default: ${DEFAULT-VALUE}).")
     private int trades;
 
     @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
@@ -65,7 +65,7 @@ public final class SettlementBench implements Callable<Integer>
         "${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--rates", defaultValue = "1000,5000", split = ",", paramLabel = "N",
+    @Option(names = "--rates", defaultValue = "1000,4000", split = ",", paramLabel = "N",
         description = "Trades a second for the ages; the first that is too much is lowered, and those above it are " +
         "left out (default: ${DEFAULT-VALUE}).")
     private int[] rates;
@@ -85,6 +85,7 @@ public final class SettlementBench implements Callable<Integer>
     private CommandSpec spec;
 
     private SettlementConfiguration configuration;
+    private StoreEraser eraser;
     /** The lowest rate that was not sustained. */
     private int tooMuch = Integer.MAX_VALUE;
 
@@ -118,18 +119,16 @@ public final class SettlementBench implements Callable<Integer>
         requireAtLeast("--backlog", backlogOrders, 0);
         Arrays.stream(rates).forEach((rate) -> requireAtLeast("--rates", rate, 1));
         configuration = SettlementConfiguration.load(configurationFile);
+        eraser = new StoreEraser(configuration);
         if (backlogOrders > 0)
         {
             catchUp();
             return 0;
         }
-        System.out.println("| | events | bridge, events/s | client alone, events/s | ratio |");
-        System.out.println("|---|---|---|---|---|");
-        compare("Kafka", trades, new BareKafka(configuration), this::kafka);
-        compare("Cassandra", Math.max(1, trades / CQL_SHARE), new BareCql(configuration), this::cql);
+        throughput();
         System.out.println();
-        System.out.println("| trades/s | Kafka has it after: p50 / p99 | a row can be queried after: p50 / p99 |");
-        System.out.println("|---|---|---|");
+        System.out.println("| trades/s | Kafka record: p50 / p99 | row in settled_trades | rows of all tables |");
+        System.out.println("|---|---|---|---|");
         for (final int rate : rates)
         {
             ages(rate);
@@ -164,71 +163,72 @@ public final class SettlementBench implements Callable<Integer>
             sink, status, made.journal(), configuration.journalDir(), configuration.batchMaxEvents());
     }
 
-    /** Starts one sink. */
+    /** Empties a store, and starts its sink. */
     private interface Start
     {
-        RunningSink on(MadeTrades made);
+        RunningSink get() throws Exception;
     }
 
-    private void compare(final String name, final int count, final BareStore bare, final Start start) throws Exception
+    private void throughput() throws Exception
     {
-        try (MadeTrades made = new MadeTrades(configuration.journalDir().resolve(name)))
+        System.out.println("| store | trades/s | rows or records a trade | requests a trade | bytes sent a trade |");
+        System.out.println("|---|---|---|---|---|");
+        try (MadeTrades made = new MadeTrades(configuration.journalDir().resolve("throughput")))
         {
-            made.add(count);
-            compare(made, name, bare, start);
+            made.add(trades);
+            final long events = made.journal().lastEventSeq();
+            measure("Kafka", events, StoreTraffic::ofKafkaProducers, () ->
+            {
+                eraser.emptyKafka();
+                return kafka(made);
+            });
+            measure("Cassandra", events, SentStatements::total, () ->
+            {
+                eraser.emptyCql();
+                return cql(made);
+            });
         }
+        System.out.printf("%n| table | rows a trade | bytes of their values |%n|---|---|---|%n");
+        SentStatements.byTable().forEach((table, sent) ->
+        {
+            // The accounts and their deposits are written once, whatever the number of trades.
+            if (sent.rows() * LEAST_SHARE >= trades)
+            {
+                System.out.printf(Locale.ROOT, "| %s | %.2f | %,d |%n",
+                    table, (double)sent.rows() / trades, sent.bytes() / trades);
+            }
+        });
     }
 
-    private void compare(final MadeTrades made, final String name, final BareStore bare, final Start start)
+    private void measure(final String name, final long events, final Supplier<StoreTraffic> totals, final Start start)
         throws Exception
     {
-        final long events = made.journal().lastEventSeq();
-        final List<Double> bridgeRates = new ArrayList<>();
-        final List<Double> bareRates = new ArrayList<>();
-        final List<Double> ratios = new ArrayList<>();
+        final List<Double> perSecond = new ArrayList<>();
+        StoreTraffic sent = StoreTraffic.NONE;
         for (int round = 1 - WARM_UP_ROUNDS; round <= rounds; round++)
         {
-            bare.empty();
-            final double bridgeRate = perSecond(events, writeByBridge(start, made, events));
-            if (1 - WARM_UP_ROUNDS == round)
+            try (RunningSink sink = start.get())
             {
-                bare.learn(events);
-            }
-            bare.empty();
-            final double bareRate = perSecond(events, bare.write());
-            System.err.printf(Locale.ROOT, "%s, %s: %,.0f and %,.0f events/s%n", name,
-                round > 0 ? "turn " + round + " of " + rounds : "warming up", bridgeRate, bareRate);
-            if (round > 0)
-            {
-                bridgeRates.add(bridgeRate);
-                bareRates.add(bareRate);
-                ratios.add(bridgeRate / bareRate);
+                SentStatements.count(0 == round);
+                sink.await(0);
+                final StoreTraffic before = totals.get();
+                final long beginNs = System.nanoTime();
+                sink.await(events);
+                final double rate = trades * 1e9 / (System.nanoTime() - beginNs);
+                SentStatements.count(false);
+                System.err.printf(Locale.ROOT, "%s, %s: %,.0f trades/s%n", name,
+                    round > 0 ? "turn " + round + " of " + rounds : "warming up", rate);
+                sent = 0 == round ? totals.get().minus(before) : sent;
+                if (round > 0)
+                {
+                    perSecond.add(rate);
+                }
             }
         }
-        System.out.printf(Locale.ROOT, "| %s | %,d | %,.0f | %,.0f | %.2f (%.2f–%.2f) |%n", name, events,
-            median(bridgeRates), median(bareRates), median(ratios), ratios.get(0), ratios.get(ratios.size() - 1));
-    }
-
-    private static long writeByBridge(final Start start, final MadeTrades made, final long events)
-    {
-        try (RunningSink bridge = start.on(made))
-        {
-            bridge.await(0);
-            final long beginNs = System.nanoTime();
-            bridge.await(events);
-            return System.nanoTime() - beginNs;
-        }
-    }
-
-    private static double perSecond(final long events, final long tookNs)
-    {
-        return events * 1e9 / tookNs;
-    }
-
-    private static double median(final List<Double> values)
-    {
-        values.sort(null);
-        return values.get(values.size() / 2);
+        perSecond.sort(null);
+        System.out.printf(Locale.ROOT, "| %s | %,.0f (%,.0f–%,.0f) | %.1f | %.3f | %,d |%n", name,
+            perSecond.get(rounds / 2), perSecond.get(0), perSecond.get(rounds - 1), (double)sent.rows() / trades,
+            (double)sent.requests() / trades, sent.bytes() / trades);
     }
 
     private void ages(final int wantedRate) throws Exception
@@ -251,10 +251,10 @@ public final class SettlementBench implements Callable<Integer>
 
     private boolean isSustained(final int rate) throws Exception
     {
-        new BareKafka(configuration).empty();
-        new BareCql(configuration).empty();
-        SentStatements.end();
+        eraser.emptyKafka();
+        eraser.emptyCql();
         final TradeAges kafkaAges = new TradeAges(rate * durationS);
+        final TradeAges tradeAges = new TradeAges(rate * durationS);
         final TradeAges cqlAges = new TradeAges(rate * durationS);
         try (MadeTrades made = new MadeTrades(configuration.journalDir().resolve("rate-" + rate));
             RunningSink kafka = kafka(made);
@@ -270,11 +270,12 @@ public final class SettlementBench implements Callable<Integer>
                 {
                     final long nowNs = System.nanoTime();
                     kafkaAges.stored(kafka.storedSeq(), nowNs);
+                    tradeAges.stored(cql.tradesSeq(), nowNs);
                     cqlAges.stored(cql.storedSeq(), nowNs);
                     LockSupport.parkNanos(LOOK_NS);
                 }
             });
-            feed(made, rate, kafkaAges, cqlAges);
+            feed(made, rate, List.of(kafkaAges, tradeAges, cqlAges));
             final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
             while (kafkaAges.missing() + cqlAges.missing() > 0 && System.nanoTime() - deadlineNs < 0)
             {
@@ -283,8 +284,8 @@ public final class SettlementBench implements Callable<Integer>
             isOver.set(true);
             looks.join();
             final boolean isSustained = 0 == kafkaAges.missing() && 0 == cqlAges.missing();
-            System.out.printf(Locale.ROOT, isSustained ? "| %,d | %s | %s |%n" : "| %,d: too much | %s | %s |%n",
-                rate, inMs(kafkaAges), inMs(cqlAges));
+            System.out.printf(Locale.ROOT, "| %,d%s | %s | %s | %s |%n",
+                rate, isSustained ? "" : ": too much", inMs(kafkaAges), inMs(tradeAges), inMs(cqlAges));
             return isSustained;
         }
     }
@@ -295,7 +296,7 @@ public final class SettlementBench implements Callable<Integer>
             TimeUnit.NANOSECONDS.toMillis(ages.at(50)), TimeUnit.NANOSECONDS.toMillis(ages.at(99)));
     }
 
-    private void feed(final MadeTrades made, final int rate, final TradeAges kafka, final TradeAges cql)
+    private void feed(final MadeTrades made, final int rate, final List<TradeAges> stores)
     {
         final long intervalNs = TimeUnit.SECONDS.toNanos(1) / rate;
         long dueNs = System.nanoTime();
@@ -306,8 +307,10 @@ public final class SettlementBench implements Callable<Integer>
                 LockSupport.parkNanos(LOOK_NS);
             }
             made.add();
-            kafka.made(made.journal().lastEventSeq(), dueNs);
-            cql.made(made.journal().lastEventSeq(), dueNs);
+            for (final TradeAges ages : stores)
+            {
+                ages.made(made.journal().lastEventSeq(), dueNs);
+            }
             dueNs += intervalNs;
         }
     }
@@ -339,7 +342,7 @@ public final class SettlementBench implements Callable<Integer>
                 }
                 final long tookNs = System.nanoTime() - beginNs;
                 tell(tookNs, kafka, cql);
-                System.out.printf(Locale.ROOT, "caught up with %,.0f events/s%n", perSecond(events, tookNs));
+                System.out.printf(Locale.ROOT, "caught up with %,.0f events/s%n", events * 1e9 / tookNs);
             }
         }
     }

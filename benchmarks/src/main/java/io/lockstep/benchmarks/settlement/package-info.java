@@ -1,4 +1,4 @@
 /**
- * The settlement bridge's sinks beside the stores' own clients, on events that are made here.
+ * The settlement bridge's sinks, and the cost of a trade in each store, on events that are made here.
  */
 package io.lockstep.benchmarks.settlement;

@@ -22,10 +22,10 @@ class BridgeStatusTest
     {
         final BridgeStatus status = parse("""
             {"ready":true,"eventSeq":1,"tail":{"node":2,"eventSeq":30,"last":{"eventSeq":99},"ids":[7]},
-            "journal":{"eventSeq":29},"kafka":{"state":"RUNNING","eventSeq":28},"cql":{"eventSeq":27,"error":""},
-            "ackedEventSeq":5}""");
+            "journal":{"eventSeq":29},"kafka":{"state":"RUNNING","eventSeq":28},
+            "cql":{"eventSeq":27,"tradesEventSeq":29,"error":""},"ackedEventSeq":5}""");
 
-        assertEquals(new BridgeStatus(30, 28, 27), status);
+        assertEquals(new BridgeStatus(30, 28, 27, 29), status);
         assertTrue(status.covers(27));
         assertFalse(status.covers(28));
     }

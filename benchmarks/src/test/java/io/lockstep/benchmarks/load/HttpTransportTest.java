@@ -188,12 +188,13 @@ class HttpTransportTest
     @Test
     void shouldLookAtTheBridgeAsOftenAsAsked() throws IOException
     {
-        final RowTracker rows = new RowTracker();
+        final SettlementAges ages = new SettlementAges(System.nanoTime());
+        final RowTracker rows = ages.rows();
         try (BridgeProbe probe = new BridgeProbe(url, 2_000_000, SystemNanoClock.INSTANCE))
         {
             probe.start(TimeUnit.SECONDS.toNanos(10));
-            assertEquals(new BridgeStatus(12, 11, 10), probe.sight().bridge());
-            probe.tracker(rows);
+            assertEquals(new BridgeStatus(12, 11, 10, 10), probe.sight().bridge());
+            probe.tracker(ages);
             rows.onOrder(11, System.nanoTime());
             assertEquals(-1, probe.awaitCaughtUp(11, TimeUnit.MILLISECONDS.toNanos(300)));
             assertEquals(1, rows.missing());

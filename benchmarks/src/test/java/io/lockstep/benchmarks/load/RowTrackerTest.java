@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class RowTrackerTest
 {
-    private final RowTracker tracker = new RowTracker();
+    private final RowTracker tracker = new RowTracker(0);
 
     private long only()
     {

@@ -31,7 +31,7 @@ import java.util.function.Function;
 @Command(
     name = "bench",
     description = "Measure the core beside exchange-core, three nodes beside a cluster that only echoes, the " +
-        "settlement bridge beside the stores' own clients, or the gateway beside a bare server: that of the running " +
+        "settlement bridge and the cost of a trade, or the gateway beside a bare server: that of the running " +
         "exchange, else of one that is made for it. capacity fills an exchange with open orders and restarts its " +
         "gateway. isolation measures one user's orders while another floods the gateway. idle prints the " +
         "processor time of the running exchange. bench core --help says more, and so on.")

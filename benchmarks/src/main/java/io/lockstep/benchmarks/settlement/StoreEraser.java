@@ -1,0 +1,46 @@
+package io.lockstep.benchmarks.settlement;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.SinkStatus;
+import io.lockstep.settlement.cql.CqlSessions;
+import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.kafka.KafkaSink;
+
+import java.time.Duration;
+
+/** Empties the bench's own stores between two turns. */
+final class StoreEraser
+{
+    private static final Duration TRUNCATE_TIMEOUT = Duration.ofMinutes(1);
+
+    private final SettlementConfiguration configuration;
+
+    StoreEraser(final SettlementConfiguration configuration)
+    {
+        this.configuration = configuration;
+    }
+
+    void emptyKafka() throws Exception
+    {
+        try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), SettlementBench.WRITER))
+        {
+            sink.wipe("");
+            sink.open();
+        }
+    }
+
+    /** The tables stay, and with them the prepared statements. */
+    void emptyCql()
+    {
+        final String keyspace = configuration.cqlKeyspace();
+        try (CqlSession session = CqlSessions.open(configuration))
+        {
+            PagedRows.all(session, SimpleStatement.newInstance(
+                "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ?", keyspace))
+                .forEach((row) -> session.execute(SimpleStatement.newInstance(
+                "TRUNCATE " + keyspace + "." + row.getString(0)).setTimeout(TRUNCATE_TIMEOUT)));
+        }
+    }
+}
