@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.settlement.TableGroup;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.HistoryCoverage;
@@ -24,6 +25,10 @@ final class ControlTablesCheck
     /** The progress is read first: its promise must hold for the rows that are read later. */
     static final List<String> TABLES =
         List.of(PROGRESS, COVERAGE, "schema_version", "settlement_writer", "skipped_events");
+
+    private static final Map<String, TableGroup> GROUPS_BY_COVERAGE = Map.of(
+        CqlSink.MAIN, TableGroup.HISTORY, HistoryCoverage.ORDERS, TableGroup.HISTORY,
+        HistoryCoverage.SUMS, TableGroup.STATISTICS, HistoryCoverage.LEDGER, TableGroup.LEDGER);
 
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private final Map<String, Set<String>> ids = new HashMap<>();
@@ -93,7 +98,8 @@ final class ControlTablesCheck
     private void coverage(final ControlRow row)
     {
         scope.onCoverage(row.fields);
-        final long eventSeq = row.eventSeq(requiredIds(COVERAGE).contains(row.id) ? stream.size() : 0);
+        final TableGroup group = GROUPS_BY_COVERAGE.get(row.id);
+        final long eventSeq = row.eventSeq(null == group || scope.isOmitted(group) ? 0 : stream.size());
         final long sinceSeq = row.fields.number("since_seq");
         row.require("since_seq", sinceSeq >= 1 && (eventSeq < 0 || sinceSeq <= eventSeq + 1), "1 to event_seq + 1");
         if (stream.isInRange(sinceSeq) && sinceSeq <= eventSeq)

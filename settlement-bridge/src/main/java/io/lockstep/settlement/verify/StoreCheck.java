@@ -44,7 +44,13 @@ public final class StoreCheck
         control = new ControlTablesCheck(stream, model, scope);
         for (final Table table : Table.values())
         {
-            if (!ControlTablesCheck.TABLES.contains(table.cqlName()))
+            if (scope.isOmitted(table.group()))
+            {
+                final Check omitted = new Check("cql " + table.cqlName());
+                omitted.note("omitted by cql.tables.omit");
+                absentTables.add(omitted);
+            }
+            else if (!ControlTablesCheck.TABLES.contains(table.cqlName()))
             {
                 tables.put(table.cqlName(), new TableCheck(table, stream, model, scope));
             }

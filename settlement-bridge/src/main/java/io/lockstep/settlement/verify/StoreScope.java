@@ -2,11 +2,13 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.settlement.RecordKind;
 import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.TableGroup;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.HistoryCoverage;
 import io.lockstep.settlement.cql.Table;
 
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class StoreScope
     private final Map<RecordKind, Long> retentionMs = new EnumMap<>(RecordKind.class);
     private final Map<String, Coverage> coverages = new HashMap<>();
     private final Set<String> addedColumns = new HashSet<>();
+    private final Set<TableGroup> omittedGroups = EnumSet.noneOf(TableGroup.class);
     private final LongSupplier clockMs;
 
     /** A row of history_progress: the first event from which some tables are complete. */
@@ -45,6 +48,7 @@ final class StoreScope
     StoreScope(final SettlementConfiguration configuration, final LongSupplier clockMs)
     {
         this.clockMs = clockMs;
+        omittedGroups.addAll(configuration.cqlOmittedGroups());
         for (final RecordKind kind : RecordKind.values())
         {
             retentionMs.put(kind, TimeUnit.SECONDS.toMillis(configuration.cqlRetentionSeconds(kind)));
@@ -53,8 +57,15 @@ final class StoreScope
 
     void onCoverage(final Fields row)
     {
-        coverages.put(row.text("id"), new Coverage(
-            row.number("since_seq"), null == row.get("since_at") ? Long.MAX_VALUE : row.number("since_at")));
+        // Until the first event is written, since_at is null or left over from an earlier period.
+        final long sinceSeq = row.number("since_seq");
+        final boolean hasBegun = null != row.get("since_at") && sinceSeq <= row.number("event_seq");
+        coverages.put(row.text("id"), new Coverage(sinceSeq, hasBegun ? row.number("since_at") : Long.MAX_VALUE));
+    }
+
+    boolean isOmitted(final TableGroup group)
+    {
+        return omittedGroups.contains(group);
     }
 
     /** An upgrade has added this {@code table.column}. */
@@ -90,8 +101,9 @@ final class StoreScope
             case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS -> sums.sinceSeq <= 1 || row.beginMs() > sums.sinceMs;
             // These two rows exist only in a store that has omitted the tables once.
             case ORDERS, ORDER_HISTORY, USER_TRADES, ORDER_LISTS, TRAILING_STOPS ->
-                row.firstSeq() >= coverages.getOrDefault("orders", COMPLETE).sinceSeq;
-            case BALANCE_LEDGER -> row.firstSeq() >= coverages.getOrDefault("ledger", COMPLETE).sinceSeq;
+                row.firstSeq() >= coverages.getOrDefault(HistoryCoverage.ORDERS, COMPLETE).sinceSeq;
+            case BALANCE_LEDGER ->
+                row.firstSeq() >= coverages.getOrDefault(HistoryCoverage.LEDGER, COMPLETE).sinceSeq;
             default -> true;
         };
     }

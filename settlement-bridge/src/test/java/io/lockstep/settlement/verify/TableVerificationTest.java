@@ -215,6 +215,27 @@ class TableVerificationTest
     }
 
     @Test
+    void shouldSkipOmittedGroupsAndRequireTheirRowsOnceTheyAreWrittenAgain()
+    {
+        final long end = stream.events().size();
+        for (final String id : List.of("orders", "ledger"))
+        {
+            tables.add("history_progress", Map.of("id", id, "since_seq", 1L, "event_seq", 0L));
+        }
+        tables.row("history_progress", "id", "main").put("event_seq", 0L);
+        List.of("balance_ledger", "orders", "market_trades").forEach((table) -> tables.rows(table).clear());
+        system.expectOnly("cql history_progress", "cql balance_ledger", "cql orders", "cql market_trades");
+        system.configuration = TestConfiguration.with("cql.tables.omit", "ledger,history");
+        system.expectOnly();
+
+        system.configuration = TestConfiguration.with();
+        final Instant sinceAt = MemoryTables.time(stream.events().get((int)end - 1));
+        tables.rows("history_progress").forEach(
+            (row) -> row.putAll(Map.of("since_seq", end, "since_at", sinceAt, "event_seq", end)));
+        system.expectOnly("cql balance_ledger");
+    }
+
+    @Test
     void shouldAcceptNullButNoWrongValueInAColumnThatAnUpgradeAdded()
     {
         tables.add("schema_version", Map.of("id", "orders.self_trade_prevention", "version", CqlSchema.VERSION));
