@@ -28,7 +28,7 @@ final class KafkaPermissions
 
     private static final List<String> TOPICS = List.of("engine.outputs", "balance.events", "reference.data",
         LEASE_TOPIC, "balance.operations", "balance.operations.results");
-    private static final String ID_PREFIX = "lockstep-";
+    private static final String GROUP_PREFIX = "lockstep-";
     private static final int SCRAM_ITERATIONS = 4096;
 
     private KafkaPermissions()
@@ -66,11 +66,8 @@ final class KafkaPermissions
         final String bridge = StoreUser.BRIDGE.login();
         final List<AclBinding> acls = new ArrayList<>();
         TOPICS.forEach((name) -> acls.add(allow(bridge, AclOperation.ALL, topic(name))));
-        for (final ResourceType type : List.of(ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID))
-        {
-            acls.add(allow(bridge, AclOperation.ALL, new ResourcePattern(type, ID_PREFIX, PatternType.PREFIXED)));
-        }
-        acls.add(allow(bridge, AclOperation.CREATE, CLUSTER));
+        acls.add(allow(
+            bridge, AclOperation.ALL, new ResourcePattern(ResourceType.GROUP, GROUP_PREFIX, PatternType.PREFIXED)));
         return acls;
     }
 
