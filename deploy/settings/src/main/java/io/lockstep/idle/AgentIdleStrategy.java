@@ -23,6 +23,7 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
     private LongSupplier timeoutNs = () -> Long.MAX_VALUE;
     private int broadcastWorkCount = BROADCAST_WORK_COUNT;
     private int workSinceBroadcast;
+    private boolean wasLastCycleEmpty;
 
     AgentIdleStrategy(final WakeupGroup group, final IntPredicate streams)
     {
@@ -73,9 +74,15 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
     {
         if (workCount <= 0)
         {
-            sleep(Math.min(timeoutNs.getAsLong(), group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs()));
+            // A poll that passes the padding at the end of a term reports no work, although a message may follow.
+            if (wasLastCycleEmpty)
+            {
+                sleep(Math.min(timeoutNs.getAsLong(), group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs()));
+            }
+            wasLastCycleEmpty = !wasLastCycleEmpty;
             return;
         }
+        wasLastCycleEmpty = false;
         onWork.accept(workCount);
         workSinceBroadcast += workCount;
         if (workSinceBroadcast >= broadcastWorkCount || group.isPolling())

@@ -1,13 +1,16 @@
 package io.lockstep.idle;
 
 import io.aeron.Aeron;
+import io.aeron.AeronCounters;
 import io.aeron.CommonContext;
+import io.aeron.Image;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -101,6 +104,30 @@ class WakeupGroupTest
             receive(i + 1);
         }
         assertEquals(1_000, receivedCount);
+    }
+
+    @Test
+    void shouldNotSleepBetweenTheEndOfATermAndTheNextMessage()
+    {
+        final Publication publication = connectAndSleep();
+        final Image image = subscription.imageAtIndex(0);
+        final int frameLength = MESSAGE_LENGTH + DataHeaderFlyweight.HEADER_LENGTH;
+        final int perTerm = publication.termBufferLength() / frameLength;
+        for (int i = 0; i < perTerm; i++)
+        {
+            offer(publication, i);
+            receive(i + 1);
+        }
+        offer(publication, perTerm);
+        final CountersReader counters = receiver.aeron.countersReader();
+        final int[] received = new int[1];
+        counters.forEach((counterId, typeId, key, label) ->
+            received[0] = AeronCounters.DRIVER_RECEIVER_POS_TYPE_ID == typeId ? counterId : received[0]);
+        await(() -> counters.getCounterValue(received[0]) == publication.position());
+        // One signal stands for the padding and the message, and this takes it.
+        receiver.idleStrategy.sleep(1);
+        receive(perTerm + 1);
+        assertEquals(publication.position(), image.position());
     }
 
     @Test
