@@ -1,6 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BatchableStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
@@ -9,10 +10,11 @@ import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
+import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import io.lockstep.settlement.RecordKind;
 import io.lockstep.settlement.SettlementConfiguration;
 
-import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -156,7 +158,11 @@ final class RowStatements
         final List<String> types = row.table().types();
         for (int i = 0; i < values.length; i++)
         {
-            set(builder, i, null != values[i] && "varint".equals(types.get(i)) ? Sums.big(values[i]) : values[i]);
+            // A null is left unset: written, it would be a tombstone.
+            if (null != values[i])
+            {
+                builder.setBytesUnsafe(i, encode(types.get(i), values[i]));
+            }
         }
         builder.setLong(values.length, row.timestampMicros());
         if (retentionSeconds.containsKey(row.table().kind()))
@@ -166,38 +172,18 @@ final class RowStatements
         return builder.build();
     }
 
-    /**
-     * A null is left unset: written, it would be a tombstone.
-     */
-    private static void set(final BoundStatementBuilder builder, final int index, final Object value)
+    /** The builder's typed setters would look the codec up for each value. */
+    private static ByteBuffer encode(final String type, final Object value)
     {
-        if (value instanceof Long number)
+        return switch (type)
         {
-            builder.setLong(index, number);
-        }
-        else if (value instanceof Integer number)
-        {
-            builder.setInt(index, number);
-        }
-        else if (value instanceof BigInteger number)
-        {
-            builder.setBigInteger(index, number);
-        }
-        else if (value instanceof String text)
-        {
-            builder.setString(index, text);
-        }
-        else if (value instanceof Instant instant)
-        {
-            builder.setInstant(index, instant);
-        }
-        else if (value instanceof Boolean flag)
-        {
-            builder.setBoolean(index, flag);
-        }
-        else if (null != value)
-        {
-            throw new IllegalArgumentException("no CQL type for " + value.getClass());
-        }
+            case "bigint" -> TypeCodecs.BIGINT.encodePrimitive((Long)value, ProtocolVersion.DEFAULT);
+            case "int" -> TypeCodecs.INT.encodePrimitive((Integer)value, ProtocolVersion.DEFAULT);
+            case "varint" -> TypeCodecs.VARINT.encode(Sums.big(value), ProtocolVersion.DEFAULT);
+            case "text" -> TypeCodecs.TEXT.encode((String)value, ProtocolVersion.DEFAULT);
+            case "timestamp" -> TypeCodecs.TIMESTAMP.encode((Instant)value, ProtocolVersion.DEFAULT);
+            case "boolean" -> TypeCodecs.BOOLEAN.encodePrimitive((Boolean)value, ProtocolVersion.DEFAULT);
+            default -> throw new IllegalArgumentException("no codec for " + type);
+        };
     }
 }
