@@ -8,8 +8,8 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Parks a thread that uses a media driver until another thread of its {@link WakeupGroup} has work for it. It takes no
- * lock, reads no clock and allocates nothing. Set it up before its thread starts.
+ * Parks a thread that uses a media driver until another thread of its {@link WakeupGroup} has work for it. It waits for
+ * no lock, reads no clock and allocates nothing. Set it up before its thread starts.
  */
 public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
 {

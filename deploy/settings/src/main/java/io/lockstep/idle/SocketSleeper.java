@@ -11,34 +11,44 @@ import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
  * Blocks a media driver's thread until a socket is readable or a client signals.
  * <p>
- * Signals go through a pipe. {@link Selector#wakeup()} holds a monitor that the woken thread needs at once, which costs
- * two more context switches whenever that thread preempts the caller.
+ * Signals go through pipes. {@link Selector#wakeup()} holds a monitor that the woken thread needs at once, which costs
+ * two more context switches whenever that thread preempts the caller. A channel has a lock too, so a caller claims a
+ * pipe for itself and never waits for another caller.
  */
 final class SocketSleeper extends Sleeper
 {
     private static final long MS_IN_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** As many as a node has threads that signal. */
+    private static final int PIPE_COUNT = 4;
 
     private final Consumer<SelectionKey> onSelected = (key) -> ((Runnable)key.attachment()).run();
-    /** One for each caller: a caller may still be in its write when the driver sleeps again. */
-    private final ThreadLocal<ByteBuffer> signal = ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(1));
+    private final SignalPipe[] pipes = new SignalPipe[PIPE_COUNT];
     private final ByteBuffer signals = ByteBuffer.allocateDirect(64);
     private volatile Selector selector;
-    private Pipe pipe;
+
+    private record SignalPipe(Pipe pipe, AtomicBoolean isClaimed, ByteBuffer signal)
+    {
+    }
 
     void open()
     {
         try
         {
-            pipe = Pipe.open();
-            pipe.sink().configureBlocking(false);
-            pipe.source().configureBlocking(false);
             selector = Selector.open();
-            register(pipe.source(), this::drainSignals);
+            for (int i = 0; i < PIPE_COUNT; i++)
+            {
+                final Pipe pipe = Pipe.open();
+                pipes[i] = new SignalPipe(pipe, new AtomicBoolean(), ByteBuffer.allocateDirect(1));
+                pipe.sink().configureBlocking(false);
+                pipe.source().configureBlocking(false);
+                register(pipe.source(), () -> drainSignals(pipe));
+            }
         }
         catch (final IOException ex)
         {
@@ -92,18 +102,27 @@ final class SocketSleeper extends Sleeper
     @Override
     void unblock()
     {
-        try
+        for (final SignalPipe pipe : pipes)
         {
-            pipe.sink().write(signal.get().clear());
+            if (pipe.isClaimed().compareAndSet(false, true))
+            {
+                try
+                {
+                    pipe.pipe().sink().write(pipe.signal().clear());
+                    pipe.isClaimed().set(false);
+                    return;
+                }
+                catch (final IOException ex)
+                {
+                    // An interrupted caller closes the pipe, which then stays claimed.
+                    break;
+                }
+            }
         }
-        catch (final IOException ex)
-        {
-            // An interrupted caller has closed the pipe.
-            selector.wakeup();
-        }
+        selector.wakeup();
     }
 
-    private void drainSignals()
+    private void drainSignals(final Pipe pipe)
     {
         try
         {
@@ -122,9 +141,12 @@ final class SocketSleeper extends Sleeper
     void close()
     {
         CloseHelper.quietClose(selector);
-        if (null != pipe)
+        for (final SignalPipe pipe : pipes)
         {
-            CloseHelper.quietCloseAll(pipe.sink(), pipe.source());
+            if (null != pipe)
+            {
+                CloseHelper.quietCloseAll(pipe.pipe().sink(), pipe.pipe().source());
+            }
         }
     }
 }
