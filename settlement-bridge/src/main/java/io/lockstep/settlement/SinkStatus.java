@@ -3,6 +3,7 @@ package io.lockstep.settlement;
 import io.lockstep.metrics.Histogram;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -36,14 +37,25 @@ public final class SinkStatus
     private volatile long tradesEventSeq = NO_TRADES;
     private final Histogram eventAges = new Histogram();
     private final AtomicLong storedEvents = new AtomicLong();
+    private final AtomicInteger retryingWriters = new AtomicInteger();
     private final AtomicLong batches = new AtomicLong();
+
+    /**
+     * One of the sink's threads begins or ends its retries. The sink is not RUNNING while any is at it.
+     *
+     * @param isRetrying true first, and false later.
+     */
+    public void writerRetries(final boolean isRetrying)
+    {
+        retryingWriters.addAndGet(isRetrying ? 1 : -1);
+    }
 
     /**
      * The store works.
      */
     public void running()
     {
-        if (State.RUNNING != state)
+        if (State.RUNNING != state && 0 == retryingWriters.get())
         {
             state = State.RUNNING;
             error = "";

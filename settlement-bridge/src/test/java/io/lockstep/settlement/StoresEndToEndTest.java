@@ -69,12 +69,24 @@ class StoresEndToEndTest
         @Override
         public void write(final List<SettlementEvent> batch) throws Exception
         {
+            sink.write(batch);
+        }
+
+        @Override
+        public void flush() throws Exception
+        {
+            sink.flush();
+        }
+
+        @Override
+        public void append(final List<SettlementEvent> batch, final Listener listener) throws Exception
+        {
             final boolean fails = FAULTS && ++writes % 7 == 3;
             if (fails && random.nextBoolean())
             {
                 throw new IllegalStateException("died before the write");
             }
-            sink.write(batch);
+            sink.append(batch, listener);
             if (fails)
             {
                 throw new IllegalStateException("died after the write");

@@ -65,7 +65,7 @@ public final class SettlementBench implements Callable<Integer>
         "${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--rates", defaultValue = "1000,4000", split = ",", paramLabel = "N",
+    @Option(names = "--rates", defaultValue = "1000,5000", split = ",", paramLabel = "N",
         description = "Trades a second for the ages; the first that is too much is lowered, and those above it are " +
         "left out (default: ${DEFAULT-VALUE}).")
     private int[] rates;

@@ -82,10 +82,24 @@ final class BacklogRows
         }
     }
 
-    /** The ids of the rows of history_progress that advance. */
-    List<String> coverageIds()
+    /** The coverage that all parts have, or null while one of them has not begun. */
+    List<Row> commonCoverage(final StoreProgress progress)
     {
-        return coverages.stream().map(HistoryCoverage::id).toList();
+        final List<Row> rows = new ArrayList<>();
+        for (final HistoryCoverage coverage : coverages)
+        {
+            final Row row = progress.commonCoverage(coverage.id());
+            if (null != row)
+            {
+                rows.add(row);
+            }
+            // A part that has never omitted orders or ledger has no row for them. The common one then stays behind.
+            else if (List.of(HistoryCoverage.HISTORY, HistoryCoverage.SUMS).contains(coverage.id()))
+            {
+                return null;
+            }
+        }
+        return rows;
     }
 
     void send(final List<SettlementEvent> batch, final StatementRunner runner) throws InterruptedException

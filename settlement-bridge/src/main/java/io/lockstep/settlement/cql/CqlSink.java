@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -350,8 +349,8 @@ public final class CqlSink implements EventSink
     private void writeCommonProgress() throws InterruptedException
     {
         final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
-        final List<Row> coverage = backlogRows.coverageIds().stream().map(progress::commonCoverage).toList();
-        if (coverage.stream().allMatch(Objects::nonNull))
+        final List<Row> coverage = backlogRows.commonCoverage(progress);
+        if (null != coverage)
         {
             runner.run(coverage.stream().map(statements::bind).toList());
             for (final String id : List.of(TRADES, MAIN, SYNCED))

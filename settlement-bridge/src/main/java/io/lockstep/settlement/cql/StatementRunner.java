@@ -101,41 +101,57 @@ final class StatementRunner
     /** Wait until all that were sent are acknowledged. */
     void await() throws InterruptedException
     {
-        for (long backoffNs = MIN_BACKOFF_NS;; backoffNs = Math.min(MAX_BACKOFF_NS, backoffNs * 2))
+        if (awaitRound())
         {
-            completions.acquire(uncompleted);
-            uncompleted = 0;
-            if (null != fatal.get())
+            return;
+        }
+        LOG.warn("{} statements will be repeated until the store takes them: {}", failed.size(),
+            lastFailure.get().toString());
+        status.writerRetries(true);
+        try
+        {
+            long backoffNs = MIN_BACKOFF_NS;
+            do
             {
-                throw new SinkHaltedException("the store refuses a statement: " + fatal.get());
+                repeatAfter(backoffNs);
+                backoffNs = Math.min(MAX_BACKOFF_NS, backoffNs * 2);
             }
-            if (failed.isEmpty())
-            {
-                if (MIN_BACKOFF_NS != backoffNs)
-                {
-                    status.running();
-                }
-                return;
-            }
-            final Throwable cause = lastFailure.get();
-            status.retrying(cause.getClass().getSimpleName() + ": " + cause.getMessage());
-            if (MIN_BACKOFF_NS == backoffNs)
-            {
-                LOG.warn("{} statements will be repeated until the store takes them: {}", failed.size(),
-                    cause.toString());
-            }
-            final List<Request> pending = new ArrayList<>(failed);
-            failed.clear();
-            LockSupport.parkNanos(backoffNs);
-            if (Thread.interrupted())
-            {
-                throw new InterruptedException();
-            }
-            beforeRepeat.run();
-            for (final Request request : pending)
-            {
-                send(request.statement(), request.onAcknowledged());
-            }
+            while (!awaitRound());
+        }
+        finally
+        {
+            status.writerRetries(false);
+        }
+        status.running();
+    }
+
+    /** Returns false when some statements have failed. */
+    private boolean awaitRound() throws InterruptedException
+    {
+        completions.acquire(uncompleted);
+        uncompleted = 0;
+        if (null != fatal.get())
+        {
+            throw new SinkHaltedException("the store refuses a statement: " + fatal.get());
+        }
+        return failed.isEmpty();
+    }
+
+    private void repeatAfter(final long backoffNs) throws InterruptedException
+    {
+        final Throwable cause = lastFailure.get();
+        status.retrying(cause.getClass().getSimpleName() + ": " + cause.getMessage());
+        final List<Request> pending = new ArrayList<>(failed);
+        failed.clear();
+        LockSupport.parkNanos(backoffNs);
+        if (Thread.interrupted())
+        {
+            throw new InterruptedException();
+        }
+        beforeRepeat.run();
+        for (final Request request : pending)
+        {
+            send(request.statement(), request.onAcknowledged());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
@@ -35,9 +36,10 @@ class BacklogWriterTest implements BacklogWriter.Target
     private final CqlSession session = (CqlSession)Proxy.newProxyInstance(
         getClass().getClassLoader(), new Class<?>[]{CqlSession.class}, (proxy, method, arguments) ->
         unanswered.computeIfAbsent(((SimpleStatement)arguments[0]).getQuery(), (key) -> new CompletableFuture<>()));
+    private final SinkStatus status = new SinkStatus();
     private final EventBacklog backlog = new EventBacklog(1 << 20, 10, 0);
     private final BacklogWriter writer =
-        new BacklogWriter("test", backlog, new StatementRunner(session, new SinkStatus(), 8, Thread::yield), this);
+        new BacklogWriter("test", backlog, new StatementRunner(session, status, 8, Thread::yield), this);
     private volatile boolean isReadingStore;
 
     @Override
@@ -132,6 +134,21 @@ class BacklogWriterTest implements BacklogWriter.Target
         assertThrows(SinkHaltedException.class, () -> backlog.put(EVENTS.subList(20, 30)));
         assertEquals(Set.of(), unanswered.keySet());
         assertEquals(List.of(), durable);
+    }
+
+    @Test
+    void shouldStayRetryingWhenAnotherThreadOfTheSinkSucceeds() throws InterruptedException
+    {
+        status.running();
+        start(10);
+        expect("rows 10");
+        unanswered.remove("rows 10").completeExceptionally(new DriverTimeoutException("slow"));
+        expect("rows 10");
+        status.running();
+        assertEquals(SinkStatus.State.RETRYING, status.state());
+        acknowledge("rows 10");
+        expect("progress 10");
+        assertEquals(SinkStatus.State.RUNNING, status.state());
     }
 
     @Test

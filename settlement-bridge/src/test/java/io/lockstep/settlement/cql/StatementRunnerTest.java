@@ -98,6 +98,7 @@ class StatementRunnerTest
     @Test
     void shouldRunEveryStatementOnceWhenAllGoesWell() throws InterruptedException
     {
+        status.running();
         runner(16).run(statements(500));
         assertEquals(500, writes());
         assertEquals(SinkStatus.State.RUNNING, status.state());
