@@ -74,8 +74,10 @@ public final class CassandraPart
                 ClassArchives.isWrittenBy(settings.stores(), Instance.CASSANDRA, node))
             .options("-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent")
             .options("-XX:+UseTransparentHugePages")
-            .lateCompiler()
-            .options("-Xms1g", "-Xmx2g", "-Xmn768m", "-Xss512k", "-XX:MaxDirectMemorySize=128m")
+            .frugalCompiler()
+            .options("-Xms1g", "-Xmx2g", "-Xmn768m", "-Xss512k", "-XX:MaxDirectMemorySize=512m")
+            // Survivors are memtable rows, which live until their flush. Copying them again would gain nothing.
+            .options("-XX:MaxTenuringThreshold=1")
             .options(
                 "-javaagent:" + jamm,
                 "-Djdk.attach.allowAttachSelf=true",
@@ -159,8 +161,13 @@ public final class CassandraPart
             commitlog_sync: periodic
             commitlog_sync_period: 1000ms
             commitlog_segment_size: 8MiB
+            memtable:
+              configurations:
+                default:
+                  class_name: TrieMemtable
+            memtable_allocation_type: offheap_objects
             memtable_heap_space: 512MiB
-            memtable_offheap_space: 128MiB
+            memtable_offheap_space: 384MiB
             networking_cache_size: 16MiB
             file_cache_enabled: false
             key_cache_size: 8MiB

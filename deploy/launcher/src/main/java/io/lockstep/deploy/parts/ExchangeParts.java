@@ -189,7 +189,7 @@ public final class ExchangeParts
     private JavaCommand bridgeJava(final String heap)
     {
         return java(Instance.BRIDGE)
-            .options("-Xms128m", "-Xmx" + heap, "-Dchronicle.analytics.disable=true").lateCompiler();
+            .options("-Xms128m", "-Xmx" + heap, "-Dchronicle.analytics.disable=true").frugalCompiler();
     }
 
     private Path bridgeConfig()
@@ -336,7 +336,7 @@ public final class ExchangeParts
             operations.key.file=%s
             kafka.bootstrap=127.0.0.1:%d
             kafka.replication=1
-            kafka.batch.interval.ms=50
+            kafka.batch.interval.ms=30
             cql.contact=127.0.0.1:%d
             cql.datacenter=datacenter1
             cql.keyspace=trading
@@ -344,6 +344,9 @@ public final class ExchangeParts
             cql.keyspace.options=
             cql.batch.partitions=50
             cql.batch.interval.ms=500
+            cql.trades.interval.ms=60
+            cql.max.in.flight=4
+            batch.max.events=3000
             cql.sync.ms=1000
             """.formatted(settings.ports().bridge(), cluster(instance, settings.ports(), "bridge"),
             instance.aeronDir(Instance.BRIDGE), instance.data("journal"), instance.clusterKeyFile("admin"),

@@ -61,13 +61,23 @@ final class JavaCommand
     /**
      * On few cores, have the optimising compiler wait until code has run ten times as often as it asks for. It then
      * leaves out what runs only at a start: Cassandra starts with a third less processor time. It still compiles what
-     * runs for each order. For the gateway, the bridge and Cassandra, which do much for an order.
+     * runs for each order. For processes that do much for an order.
      */
     JavaCommand lateCompiler()
     {
         return Runtime.getRuntime().availableProcessors() > FEW_CORES ? this : options(
             "-XX:Tier4InvocationThreshold=50000", "-XX:Tier4MinInvocationThreshold=6000",
             "-XX:Tier4CompileThreshold=150000", "-XX:Tier4BackEdgeThreshold=400000");
+    }
+
+    /**
+     * As {@link #lateCompiler}, and with little inlining, on which C2 spends most of its time. For the bridge and
+     * Cassandra, whose hot code is large: they run slow profiling code until C2 is through with it.
+     */
+    JavaCommand frugalCompiler()
+    {
+        return Runtime.getRuntime().availableProcessors() > FEW_CORES ? this : lateCompiler().options(
+            "-XX:FreqInlineSize=70", "-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=800");
     }
 
     /**

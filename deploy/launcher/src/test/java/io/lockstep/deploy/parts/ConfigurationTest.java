@@ -69,7 +69,8 @@ class ConfigurationTest
             "aeron.dir", "journal.dir", "operations.key.file", "kafka.bootstrap", "kafka.replication",
             "kafka.batch.interval.ms",
             "cql.contact", "cql.datacenter", "cql.keyspace", "cql.keyspace.replication", "cql.keyspace.options",
-            "cql.batch.partitions", "cql.batch.interval.ms", "cql.sync.ms"),
+            "cql.batch.partitions", "cql.batch.interval.ms", "cql.trades.interval.ms", "cql.max.in.flight",
+            "batch.max.events", "cql.sync.ms"),
             bridge.stringPropertyNames());
         assertEquals("127.0.0.1:9093", bridge.getProperty("kafka.bootstrap"));
         assertEquals("127.0.0.1:9042", bridge.getProperty("cql.contact"));
