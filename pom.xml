@@ -56,6 +56,7 @@
     <junit.version>5.14.4</junit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <simulacron.version>0.12.0</simulacron.version>
+    <jcip.version>1.0-1</jcip.version>
     <zero-allocation-hashing.version>0.16</zero-allocation-hashing.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>

@@ -31,6 +31,11 @@
       <groupId>com.datastax.oss.simulacron</groupId><artifactId>simulacron-native-server</artifactId>
       <version>${simulacron.version}</version><scope>test</scope>
     </dependency>
+    <!-- A test's proxy extends a class of the driver, whose annotations javac must find. -->
+    <dependency>
+      <groupId>com.github.stephenc.jcip</groupId><artifactId>jcip-annotations</artifactId>
+      <version>${jcip.version}</version><scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
