@@ -114,11 +114,14 @@ final class ControlTablesCheck
         }
     }
 
-    private static List<String> requiredIds(final String table)
+    private List<String> requiredIds(final String table)
     {
+        // A bridge adds the tables to an earlier release's store at once, but writes only when that writer's turn ends.
+        final boolean awaitsFirstWrite = !ids.get(PROGRESS).contains(CqlSink.TRADES) &&
+            ids.get("schema_version").stream().anyMatch((id) -> id.contains("."));
         return switch (table)
         {
-            case COVERAGE -> List.of(CqlSink.MAIN, HistoryCoverage.SUMS);
+            case COVERAGE -> awaitsFirstWrite ? List.of() : List.of(CqlSink.MAIN, HistoryCoverage.SUMS);
             case PROGRESS, "schema_version" -> List.of(CqlSink.MAIN);
             default -> List.of();
         };
