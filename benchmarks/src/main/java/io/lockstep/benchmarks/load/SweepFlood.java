@@ -43,14 +43,14 @@ final class SweepFlood implements AutoCloseable
     private RequestSigner taker;
     private int resting;
 
-    /** Uses the three accounts behind those of the options. */
+    /** Uses the four accounts behind those of the options. Every second one is funded as a buyer. */
     SweepFlood(final LoadOptions options, final int fills)
     {
         url = options.gatewayUrl;
         icebergs = fills / ICEBERG_PARTS;
         accounts = new GatewaySetup(
             url, ApiKey.read(options.adminKeyFile), ApiKey.read(options.cashierKeyFile), null,
-            options.firstAccountId + options.accounts, 3);
+            options.firstAccountId + options.accounts, 4);
         accounts.create();
         accounts.createInstrument(INSTRUMENT_ID, SYMBOL);
         accounts.fund("sweep" + System.currentTimeMillis(), FUNDED_ORDERS);
@@ -61,7 +61,7 @@ final class SweepFlood implements AutoCloseable
     /** Goes on with a taker that has not used its limit on fills. */
     void endWarmUp()
     {
-        taker = new RequestSigner(accounts.keys().get(2));
+        taker = new RequestSigner(accounts.keys().get(3));
         reports.reset();
     }
 
