@@ -86,6 +86,7 @@ public final class SettlementBench implements Callable<Integer>
 
     private SettlementConfiguration configuration;
     private StoreEraser eraser;
+    private KafkaSink kafkaSink;
     /** The lowest rate that was not sustained. */
     private int tooMuch = Integer.MAX_VALUE;
 
@@ -148,7 +149,8 @@ public final class SettlementBench implements Callable<Integer>
     private RunningSink kafka(final MadeTrades made)
     {
         final SinkStatus status = new SinkStatus();
-        return run(new KafkaSink(configuration, status, WRITER), status, made);
+        kafkaSink = new KafkaSink(configuration, status, WRITER);
+        return run(kafkaSink, status, made);
     }
 
     private RunningSink cql(final MadeTrades made)
@@ -177,7 +179,7 @@ public final class SettlementBench implements Callable<Integer>
         {
             made.add(trades);
             final long events = made.journal().lastEventSeq();
-            measure("Kafka", events, StoreTraffic::ofKafkaProducers, () ->
+            measure("Kafka", events, () -> StoreTraffic.of(kafkaSink), () ->
             {
                 eraser.emptyKafka();
                 return kafka(made);
@@ -224,6 +226,10 @@ public final class SettlementBench implements Callable<Integer>
                     perSecond.add(rate);
                 }
             }
+        }
+        if (sent.rows() < trades)
+        {
+            throw new IllegalStateException(name + ": counted " + sent.rows() + " rows for " + trades + " trades");
         }
         perSecond.sort(null);
         System.out.printf(Locale.ROOT, "| %s | %,.0f (%,.0f–%,.0f) | %.1f | %.3f | %,d |%n", name,

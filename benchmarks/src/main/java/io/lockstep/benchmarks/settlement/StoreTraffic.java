@@ -1,9 +1,6 @@
 package io.lockstep.benchmarks.settlement;
 
-import javax.management.JMException;
-import javax.management.MBeanServer;
-import javax.management.ObjectName;
-import java.lang.management.ManagementFactory;
+import io.lockstep.settlement.kafka.KafkaSink;
 
 /** The rows or records that a sink has sent to its store, in so many requests and bytes. */
 record StoreTraffic(long rows, long requests, long bytes)
@@ -20,26 +17,10 @@ record StoreTraffic(long rows, long requests, long bytes)
         return new StoreTraffic(rows - other.rows, requests - other.requests, bytes - other.bytes);
     }
 
-    /** The totals of this process's open Kafka producers, by their own metrics. */
-    static StoreTraffic ofKafkaProducers()
+    static StoreTraffic of(final KafkaSink sink)
     {
-        final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
-        StoreTraffic sum = NONE;
-        try
-        {
-            for (final ObjectName name : server.queryNames(
-                new ObjectName("kafka.producer:type=producer-metrics,*"), null))
-            {
-                sum = sum.plus(new StoreTraffic(
-                    ((Number)server.getAttribute(name, "record-send-total")).longValue(),
-                    ((Number)server.getAttribute(name, "request-total")).longValue(),
-                    ((Number)server.getAttribute(name, "outgoing-byte-total")).longValue()));
-            }
-        }
-        catch (final JMException ex)
-        {
-            throw new IllegalStateException("cannot read the producers' metrics", ex);
-        }
-        return sum;
+        return new StoreTraffic(
+            sink.producerTotal("record-send-total"), sink.producerTotal("request-total"),
+            sink.producerTotal("outgoing-byte-total"));
     }
 }

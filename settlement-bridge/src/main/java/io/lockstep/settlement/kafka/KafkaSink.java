@@ -202,6 +202,15 @@ public final class KafkaSink implements EventSink
         lease.renew();
     }
 
+    /** One of the open producer's own totals, such as request-total. Any thread may ask while the sink stays open. */
+    public long producerTotal(final String metric)
+    {
+        return sends.producer().metrics().entrySet().stream()
+            .filter((entry) -> "producer-metrics".equals(entry.getKey().group()))
+            .filter((entry) -> metric.equals(entry.getKey().name()))
+            .mapToLong((entry) -> ((Number)entry.getValue().metricValue()).longValue()).findFirst().orElseThrow();
+    }
+
     /**
      * @param configuration with the brokers.
      * @return settings of the producer by which events are written.
