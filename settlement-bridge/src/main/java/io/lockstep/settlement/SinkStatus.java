@@ -41,7 +41,7 @@ public final class SinkStatus
     private final AtomicLong batches = new AtomicLong();
 
     /**
-     * One of the sink's threads begins or ends its retries. The sink is not RUNNING while any is at it.
+     * A writer thread enters or leaves its retry loop. The sink is not RUNNING while any thread retries.
      *
      * @param isRetrying true first, and false later.
      */

@@ -49,7 +49,7 @@ final class DriverMonitor
         return before != controlPosition;
     }
 
-    /** Whether a socket has refused a datagram since the last call. */
+    /** Whether a socket has had a short send since the last call. */
     boolean takeShortSend()
     {
         final long before = shortSendCount;

@@ -55,7 +55,7 @@ public final class CqlSink implements EventSink
 
     private static final Logger LOG = LoggerFactory.getLogger(CqlSink.class);
     private static final int MAX_TRADE_REQUESTS = 128;
-    /** Of all parts together. This is about a minute at 1,000 orders/s. */
+    /** The bound of all shards together: about a minute at 1,000 orders/s. */
     private static final long MAX_BACKLOG_BYTES = 32 << 20;
     /** A store whose sync is late holds writes back, ScyllaDB after two periods; so after three the log is on disk. */
     private static final long SYNC_PERIODS = 3;

@@ -162,6 +162,7 @@ final class WriterFence
             {
                 throw new IllegalStateException("the keyspace is gone, and will be filled again", ex);
             }
+            // A transient authorization failure is an outage: the next renewal retries.
             renewedNs = nanoClock.getAsLong();
         }
         catch (final DriverException ex)

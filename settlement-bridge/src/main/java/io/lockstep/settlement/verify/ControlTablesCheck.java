@@ -116,7 +116,7 @@ final class ControlTablesCheck
 
     private List<String> requiredIds(final String table)
     {
-        // A bridge adds the tables to an earlier release's store at once, but writes only when that writer's turn ends.
+        // A standby bridge migrates the schema, but writes no coverage until the former writer's lease expires.
         final boolean awaitsFirstWrite = !ids.get(PROGRESS).contains(CqlSink.TRADES) &&
             ids.get("schema_version").stream().anyMatch((id) -> id.contains("."));
         return switch (table)
