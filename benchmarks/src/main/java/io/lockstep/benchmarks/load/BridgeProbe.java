@@ -1,11 +1,13 @@
 package io.lockstep.benchmarks.load;
 
 import org.HdrHistogram.Histogram;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class BridgeProbe implements AutoCloseable
 {
-    private static final long READ_IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long SELECT_TIMEOUT_MS = 100;
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CLOSE_TIMEOUT_MS = 5_000;
@@ -30,6 +32,7 @@ final class BridgeProbe implements AutoCloseable
     {
     }
 
+    private final Selector selector;
     private final HttpConnection connection;
     private final byte[] request;
     private final long intervalNs;
@@ -45,10 +48,12 @@ final class BridgeProbe implements AutoCloseable
      * @param url        of the bridge, scheme, host and port.
      * @param intervalNs between looks.
      * @param clock      of the run.
+     * @throws IOException when no selector can be opened.
      */
-    BridgeProbe(final URI url, final long intervalNs, final NanoClock clock)
+    BridgeProbe(final URI url, final long intervalNs, final NanoClock clock) throws IOException
     {
-        this.connection = new HttpConnection(new InetSocketAddress(url.getHost(), url.getPort()), true, null);
+        this.selector = Selector.open();
+        this.connection = new HttpConnection(new InetSocketAddress(url.getHost(), url.getPort()), true, selector);
         this.request = ("GET /status HTTP/1.1\r\nHost: " + url.getAuthority() + "\r\n\r\n")
             .getBytes(StandardCharsets.US_ASCII);
         this.intervalNs = intervalNs;
@@ -156,6 +161,7 @@ final class BridgeProbe implements AutoCloseable
             }
         }
         connection.close();
+        CloseHelper.quietClose(selector);
     }
 
     private void look(final long askedNs) throws IOException
@@ -167,7 +173,7 @@ final class BridgeProbe implements AutoCloseable
             {
                 throw new IOException("no response within 2 s");
             }
-            LockSupport.parkNanos(READ_IDLE_NS);
+            selector.select((key) -> connection.onReadable(), SELECT_TIMEOUT_MS);
         }
         if (200 != connection.response().status())
         {
