@@ -104,7 +104,7 @@ public final class NodeBackup
         members.add(new NodeConfiguration.Member(host, findPorts(host)));
         return new NodeConfiguration(
             node.members().size(), members, folder, node.aeronDirectoryName() + "-backup", node.profile(),
-            node.idleMode(), node.datagramBytes(), node.httpHost(), 0, node.principalsFile(),
+            node.idleMode(), node.groupCommit(), node.datagramBytes(), node.httpHost(), 0, node.principalsFile(),
             NodeConfiguration.Upkeep.NONE, node.peers());
     }
 

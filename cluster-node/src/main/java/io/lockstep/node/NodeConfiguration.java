@@ -25,6 +25,7 @@ import java.util.function.Supplier;
  * @param aeronDirectoryName of the media driver, on shared memory; one node's alone.
  * @param profile            what a crash of the machine may cost.
  * @param idleMode           of all agents.
+ * @param groupCommit        interval in which the leader batches overlapping commands; zero for none.
  * @param datagramBytes      greatest datagram that the node sends; a log that exists keeps the size it was begun with.
  * @param httpHost           that liveness and status are served on.
  * @param httpPort           that they are served on; 0 for any.
@@ -39,6 +40,7 @@ public record NodeConfiguration(
     String aeronDirectoryName,
     Profile profile,
     IdleMode idleMode,
+    Duration groupCommit,
     int datagramBytes,
     String httpHost,
     int httpPort,
@@ -68,6 +70,9 @@ public record NodeConfiguration(
     private static final Setting<IdleMode> IDLE = KEYS.add("idle", Rule.choice(IdleMode.class), "backoff",
         "what threads do without work: backoff sleeps until another has some for them; park sleeps 1 ms; " +
         "yield and spin want a core each");
+    private static final Setting<Long> GROUP_COMMIT = KEYS.add("group.commit.ms", Rule.number(0, 50, "ms"), "0",
+        "with idle=backoff, the leader replicates and fsyncs overlapping commands once per interval, which saves " +
+        "processor time and adds latency; a lone command never waits");
     private static final Setting<Long> DATAGRAM_BYTES = KEYS.add(
         "datagram.bytes", Rule.of("a multiple of 32 from 1408 to 65504", NodeConfiguration::datagramBytes), "1408",
         "greatest datagram: 1408 fits Ethernet; 8192 fits jumbo frames and nodes that share a machine, and raises " +
@@ -234,6 +239,7 @@ public record NodeConfiguration(
             null == aeronDir ? CommonContext.getAeronDirectoryName() + "-lockstep-" + basePort : aeronDir.toString(),
             values.get(PROFILE),
             values.get(IDLE),
+            Duration.ofMillis(values.get(GROUP_COMMIT)),
             values.getInt(DATAGRAM_BYTES),
             null == values.get(HTTP_HOST) ? "127.0.0.1" : values.get(HTTP_HOST),
             null == httpPort ? basePort + HTTP_OFFSET : httpPort.intValue(),

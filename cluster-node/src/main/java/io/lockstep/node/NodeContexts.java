@@ -91,7 +91,7 @@ final class NodeContexts
         final WakeupGroup wakeupGroup)
     {
         this.wakeupGroup = wakeupGroup;
-        wakeups = new NodeWakeups(wakeupGroup);
+        wakeups = new NodeWakeups(wakeupGroup, configuration.groupCommit());
         logSetup = new LogSetup(System::nanoTime, wakeupGroup);
         this.configuration = configuration;
         this.principals = principals;

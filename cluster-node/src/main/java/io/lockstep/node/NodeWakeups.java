@@ -14,6 +14,7 @@ import io.lockstep.idle.WakeupGroup;
 import io.lockstep.service.ExchangeClusteredService;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,9 +51,10 @@ final class NodeWakeups
     /** Of the archive's thread. */
     private long writtenBytes;
 
-    NodeWakeups(final WakeupGroup group)
+    NodeWakeups(final WakeupGroup group, final Duration groupCommit)
     {
         this.group = group;
+        group.coalesce(INGRESS_STREAM_ID, groupCommit.toNanos());
         consensus = group.newAgent(NodeWakeups::isForConsensusModule);
         archive = group.newAgent((streamId) -> !isForConsensusModule(streamId));
         service = group.newAgent((streamId) -> false);

@@ -158,8 +158,8 @@ public final class TestCluster implements AutoCloseable
         final NodeConfiguration read = NodeConfiguration.of(properties(nodeId));
         return new NodeConfiguration(
             read.nodeId(), read.members(), read.dataDir(), read.aeronDirectoryName(), read.profile(),
-            read.idleMode(), read.datagramBytes(), read.httpHost(), read.httpPort(), read.principalsFile(),
-            upkeep, read.peers());
+            read.idleMode(), read.groupCommit(), read.datagramBytes(), read.httpHost(), read.httpPort(),
+            read.principalsFile(), upkeep, read.peers());
     }
 
     /**

@@ -60,7 +60,8 @@ final class DriverIdleStrategy implements IdleStrategy
         }
         else
         {
-            group.driver().sleep(monitor.takeShortSend() || group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs());
+            final long timeoutNs = monitor.takeShortSend() || group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs();
+            group.driver().sleep(Math.min(timeoutNs, group.coalescer().onIdle()));
         }
     }
 
@@ -72,6 +73,7 @@ final class DriverIdleStrategy implements IdleStrategy
             bytes = 0;
             group.wakeAgents(null);
         }
+        group.coalescer().onWork();
         group.driver().block(0);
     }
 

@@ -83,7 +83,7 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
         final int received = super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
         if (!DataHeaderFlyweight.isHeartbeat(buffer, length))
         {
-            group.onData(header.streamId());
+            group.coalescer().onDatagram(readiness, header.streamId());
         }
         else if (DataHeaderFlyweight.isEndOfStream(buffer))
         {

@@ -60,18 +60,17 @@ final class SocketSleeper extends Sleeper
     /**
      * A channel stays registered until it is closed.
      *
-     * @return false when the driver has another idle strategy, so that nothing selects.
+     * @return null when the driver has another idle strategy, so that nothing selects.
      */
-    boolean register(final SelectableChannel channel, final Runnable onReadable)
+    SelectionKey register(final SelectableChannel channel, final Runnable onReadable)
     {
         if (null == selector || null == channel)
         {
-            return false;
+            return null;
         }
         try
         {
-            channel.register(selector, SelectionKey.OP_READ, onReadable);
-            return true;
+            return channel.register(selector, SelectionKey.OP_READ, onReadable);
         }
         catch (final ClosedChannelException ex)
         {

@@ -34,6 +34,7 @@ public final class WakeupGroup
 
     private final long maxSleepNs;
     private final SocketSleeper driver = new SocketSleeper();
+    private final ReceiveCoalescer coalescer = new ReceiveCoalescer(this::onData, System::nanoTime);
     private final Set<Long> memberIds = ConcurrentHashMap.newKeySet();
     private final List<Sleeper> conductors = new CopyOnWriteArrayList<>();
     /** Copied on write, so that a loop over it takes no lock and no iterator. */
@@ -90,6 +91,17 @@ public final class WakeupGroup
                 idleStrategy.start(new DriverMonitor(context));
                 return threads.newThread(open(context.aeronDirectory().getAbsoluteFile(), runner));
             });
+    }
+
+    /**
+     * Receive a stream in batches while its datagrams overlap. Call this before the driver starts.
+     *
+     * @param streamId   of the stream, which must have a socket of its own.
+     * @param intervalNs between two batches; 0 receives each datagram at once.
+     */
+    public void coalesce(final int streamId, final long intervalNs)
+    {
+        coalescer.enable(streamId, intervalNs);
     }
 
     private Runnable open(final File directory, final Runnable runner)
@@ -208,12 +220,17 @@ public final class WakeupGroup
         return maxSleepNs;
     }
 
+    ReceiveCoalescer coalescer()
+    {
+        return coalescer;
+    }
+
     SocketSleeper driver()
     {
         return driver;
     }
 
-    void onData(final int streamId)
+    private void onData(final int streamId)
     {
         for (final AgentIdleStrategy agent : agents)
         {

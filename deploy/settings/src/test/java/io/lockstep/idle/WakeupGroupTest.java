@@ -46,7 +46,7 @@ class WakeupGroupTest
 
     private final class Host implements AutoCloseable
     {
-        private final WakeupGroup group = new WakeupGroup(TimeUnit.HOURS.toNanos(1));
+        private final WakeupGroup group = newGroup();
         private final AgentIdleStrategy idleStrategy = group.newAgent((streamId) -> STREAM_ID == streamId);
         private final MediaDriver driver = MediaDriver.launch(group.configure(new MediaDriver.Context())
             .aeronDirectoryName(CommonContext.generateRandomDirName())
@@ -86,6 +86,18 @@ class WakeupGroupTest
             group.startPolling();
             driver.close();
         }
+    }
+
+    long coalescingNs()
+    {
+        return 0;
+    }
+
+    private WakeupGroup newGroup()
+    {
+        final WakeupGroup group = new WakeupGroup(TimeUnit.HOURS.toNanos(1));
+        group.coalesce(STREAM_ID, coalescingNs());
+        return group;
     }
 
     @AfterEach
