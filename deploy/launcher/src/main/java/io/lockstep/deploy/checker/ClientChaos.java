@@ -90,7 +90,6 @@ public final class ClientChaos
         // A busy machine must not turn most orders away, and a restart needs no warm-up.
         exchange.writeSettings(Instance.GATEWAY,
             "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
-        exchange.preferNone();
         exchange.startGatewayWith(QUICK_COMPILER);
         exchange.start(Instance.KAFKA);
         exchange.up(instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE) ||

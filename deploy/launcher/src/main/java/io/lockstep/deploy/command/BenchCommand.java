@@ -143,7 +143,6 @@ public final class BenchCommand implements Callable<Integer>
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), (exchange) ->
             {
                 System.err.println("an exchange starts, for this alone");
-                exchange.preferNone();
                 exchange.up(processes);
                 code[0] = run(command.apply(new ExchangeParts(sources, instance)));
                 return true;

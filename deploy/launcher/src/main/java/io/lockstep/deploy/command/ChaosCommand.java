@@ -121,7 +121,6 @@ public final class ChaosCommand implements Runnable
             .withMarket(chosen).withStores(stores),
             (exchange) ->
             {
-                exchange.preferNone();
                 if (stores.isSecured())
                 {
                     SecuredStores.start(instance, exchange, progress);

@@ -36,6 +36,7 @@ public final class CassandraPart
 
     /** Cassandra refuses to start with fewer. */
     private static final int LEAST_THREADS = 2;
+    private static final int TIMER_SLACK_NS = 500_000;
 
     private final SourceTree sources;
     private final Instance instance;
@@ -95,7 +96,7 @@ public final class CassandraPart
             .options(CassandraRing.options(settings.stores()));
         EXPORTS.forEach((module) -> java.options("--add-exports", module + "=ALL-UNNAMED"));
         OPENS.forEach((module) -> java.options("--add-opens", module + "=ALL-UNNAMED"));
-        final List<String> command = new ArrayList<>(withoutMemoryLock());
+        final List<String> command = new ArrayList<>(shellPrefix());
         command.addAll(java.main(classpath, "org.apache.cassandra.service.CassandraDaemon"));
         return new ProcessSpec(
             name,
@@ -105,14 +106,18 @@ public final class CassandraPart
             Integer.toString(settings.ports().cql()),
             new CqlReadiness(StoreLayout.host(node), settings.ports().cql()),
             0,
-            () -> prepare(renderYaml(settings, node), yaml, logback, data),
-            JavaCommand.SETTLEMENT_NICENESS);
+            () -> prepare(renderYaml(settings, node), yaml, logback, data));
     }
 
-    /** Where it may, Cassandra locks its whole heap into memory, used or not: take the right from it. */
-    private static List<String> withoutMemoryLock()
+    /**
+     * Cassandra locks its whole heap into memory if it may, so it loses that right. Its idle workers poll with sleeps
+     * of 10 µs, and a larger timer slack spares half of their context switches.
+     */
+    private static List<String> shellPrefix()
     {
-        final List<String> prefix = new ArrayList<>(List.of("sh", "-c", "ulimit -l 64; exec \"$@\"", "sh"));
+        final String slack = JavaCommand.hasFewCores() ?
+            "{ echo " + TIMER_SLACK_NS + " > /proc/self/timerslack_ns; } 2> /dev/null; " : "";
+        final List<String> prefix = new ArrayList<>(List.of("sh", "-c", slack + "ulimit -l 64; exec \"$@\"", "sh"));
         if (Programs.has("setpriv") && "root".equals(System.getProperty("user.name")))
         {
             prefix.addAll(List.of("setpriv", "--bounding-set=-ipc_lock", "--inh-caps=-ipc_lock"));

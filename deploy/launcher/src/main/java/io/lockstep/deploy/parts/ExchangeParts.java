@@ -18,6 +18,8 @@ public final class ExchangeParts
     private static final long RETRY_FOR_MS = 40_000;
     /** The bridge needs far less; the rest is for what the stores' own clients send again. */
     private static final String BENCH_HEAP = "3g";
+    /** At 1,000 orders/s this halves the nodes' processor time, which the stores need. */
+    private static final int GROUP_COMMIT_MS = 5;
     private static final String LOOPBACK = "127.0.0.1";
     static final int UNSAFE_WARNS_FROM_FEATURE = 24;
 
@@ -46,11 +48,13 @@ public final class ExchangeParts
     }
 
     /**
-     * @param node id.
+     * @param node      id.
+     * @param hasStores true if the stores run on this machine too.
      * @return how to start that node.
      */
-    public ProcessSpec node(final int node)
+    public ProcessSpec node(final int node, final boolean hasStores)
     {
+        final int groupCommitMs = hasStores && JavaCommand.hasFewCores() ? GROUP_COMMIT_MS : 0;
         final InstanceSettings settings = instance.settings();
         final String name = Instance.node(node);
         final Path config = instance.config(name + ".properties");
@@ -61,7 +65,7 @@ public final class ExchangeParts
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
         return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node), () ->
             TextFile.writeProperties(
-                config, renderNode(instance, settings, node), instance.ownSettings(Instance.NODE)));
+                config, renderNode(instance, settings, node, groupCommitMs), instance.ownSettings(Instance.NODE)));
     }
 
     /**
@@ -100,6 +104,8 @@ public final class ExchangeParts
     {
         final InstanceSettings settings = instance.settings();
         final List<String> command = bridgeJava("512m")
+            // Batches in flight survive a small young generation, and then cause full collections.
+            .options("-Xms384m", "-Xmn192m")
             .options(options)
             .classesFrom(archives, Instance.BRIDGE, ClassArchives.hasTimeToWrite())
             .main(classpath("settlement-bridge"), "io.lockstep.settlement.SettlementBridge", bridgeConfig().toString());
@@ -240,8 +246,7 @@ public final class ExchangeParts
         final String name, final List<String> command, final String host, final int httpPort, final Runnable prepare)
     {
         return new ProcessSpec(name, command, instance.dir(), instance.log(name), Integer.toString(httpPort),
-            new HttpReadiness(host, httpPort), RETRY_FOR_MS, prepare,
-            Instance.BRIDGE.equals(name) ? JavaCommand.SETTLEMENT_NICENESS : 0);
+            new HttpReadiness(host, httpPort), RETRY_FOR_MS, prepare);
     }
 
     private List<Path> classpath(final String module)
@@ -261,7 +266,8 @@ public final class ExchangeParts
         return command;
     }
 
-    static String renderNode(final Instance instance, final InstanceSettings settings, final int node)
+    static String renderNode(
+        final Instance instance, final InstanceSettings settings, final int node, final int groupCommitMs)
     {
         return """
             node.id=%d
@@ -270,13 +276,14 @@ public final class ExchangeParts
             aeron.dir=%s
             profile=%s
             idle=backoff
+            group.commit.ms=%d
             datagram.bytes=8192
             http.host=%s
             http.port=%d
             principals.file=%s
             start.requires.peers=%d
             """.formatted(node, settings.ports().clusterMembers(), instance.data(Instance.node(node)),
-            instance.aeronDir(Instance.node(node)), settings.profile(), settings.ports().nodeHost(node),
+            instance.aeronDir(Instance.node(node)), settings.profile(), groupCommitMs, settings.ports().nodeHost(node),
             settings.ports().nodeHttp(node), instance.principalsFile(), settings.ports().nodes().size() - 1);
     }
 
@@ -345,7 +352,7 @@ public final class ExchangeParts
             cql.batch.partitions=50
             cql.batch.interval.ms=500
             cql.trades.interval.ms=60
-            cql.max.in.flight=4
+            cql.max.in.flight=8
             batch.max.events=3000
             cql.sync.ms=1000
             """.formatted(settings.ports().bridge(), cluster(instance, settings.ports(), "bridge"),

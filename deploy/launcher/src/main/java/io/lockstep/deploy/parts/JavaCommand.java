@@ -19,11 +19,6 @@ import java.util.stream.Collectors;
  */
 final class JavaCommand
 {
-    /**
-     * How much the stores and the bridge give way to the exchange, where they share few cores: they can catch up, an
-     * order cannot. At 5 they still get a third of what an ordinary process beside them gets, so they always go on.
-     */
-    static final int SETTLEMENT_NICENESS = 5;
     /** Up to so many cores the optimising compiler of one JVM takes time from all others for minutes. */
     private static final int FEW_CORES = 4;
 
@@ -43,6 +38,11 @@ final class JavaCommand
         options("-Djava.io.tmpdir=" + instance.tmp(), "-XX:ErrorFile=" + instance.log(process + "-crash"));
     }
 
+    static boolean hasFewCores()
+    {
+        return Runtime.getRuntime().availableProcessors() <= FEW_CORES;
+    }
+
     JavaCommand options(final String... more)
     {
         options.addAll(Arrays.asList(more));
@@ -55,7 +55,7 @@ final class JavaCommand
      */
     JavaCommand quickCompiler()
     {
-        return Runtime.getRuntime().availableProcessors() > FEW_CORES ? this : options("-XX:TieredStopAtLevel=1");
+        return !hasFewCores() ? this : options("-XX:TieredStopAtLevel=1");
     }
 
     /**
@@ -65,7 +65,7 @@ final class JavaCommand
      */
     JavaCommand lateCompiler()
     {
-        return Runtime.getRuntime().availableProcessors() > FEW_CORES ? this : options(
+        return !hasFewCores() ? this : options(
             "-XX:Tier4InvocationThreshold=50000", "-XX:Tier4MinInvocationThreshold=6000",
             "-XX:Tier4CompileThreshold=150000", "-XX:Tier4BackEdgeThreshold=400000");
     }
@@ -76,7 +76,7 @@ final class JavaCommand
      */
     JavaCommand frugalCompiler()
     {
-        return Runtime.getRuntime().availableProcessors() > FEW_CORES ? this : lateCompiler().options(
+        return !hasFewCores() ? this : lateCompiler().options(
             "-XX:FreqInlineSize=70", "-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=800");
     }
 

@@ -71,8 +71,7 @@ public final class KafkaPart
             Integer.toString(settings.ports().kafka()),
             new KafkaReadiness(instance, StoreLayout.host(broker), settings.ports().kafka()),
             0,
-            () -> prepare(settings, broker, config, instance.data(name)),
-            JavaCommand.SETTLEMENT_NICENESS);
+            () -> prepare(settings, broker, config, instance.data(name)));
     }
 
     private void prepare(final InstanceSettings settings, final int broker, final Path config, final Path data)

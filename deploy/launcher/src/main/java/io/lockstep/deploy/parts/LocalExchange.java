@@ -36,7 +36,7 @@ public final class LocalExchange
     private final Progress progress;
     private final Supervisor supervisor;
     private final ChainGenesis genesis;
-    private boolean storesGiveWay = true;
+    private boolean isStartingStores;
     private String[] gatewayOptions = {};
     private IntFunction<List<String>> nodeStarter = (node) -> List.of();
 
@@ -62,12 +62,6 @@ public final class LocalExchange
     public Supervisor supervisor()
     {
         return supervisor;
-    }
-
-    /** From now on, let stores and bridge have as much of the processors as the exchange: they are what matters. */
-    public void preferNone()
-    {
-        storesGiveWay = false;
     }
 
     /**
@@ -177,6 +171,7 @@ public final class LocalExchange
     {
         final List<String> missing = instance.processNames().stream()
             .filter((name) -> names.contains(name) && supervisor.livePid(name).isEmpty()).toList();
+        isStartingStores = names.contains(Instance.BRIDGE);
         // All of these before the first start: a missing Java or jar shows at once.
         final List<ProcessSpec> nodes = specs(missing, (name) -> name.startsWith(Instance.NODE));
         final List<ProcessSpec> gateway = specs(missing, Instance.GATEWAY::equals);
@@ -196,12 +191,6 @@ public final class LocalExchange
             supervisor.awaitReady(market, Await.PATIENCE_MS);
             supervisor.awaitReady(stores, Await.PATIENCE_MS);
             supervisor.awaitReady(bridge, Await.PATIENCE_MS);
-            if (storesGiveWay)
-            {
-                // Not before: until the bridge has made its tables, everything waits for it.
-                supervisor.giveWay(stores);
-                supervisor.giveWay(bridge);
-            }
         }
         catch (final RuntimeException ex)
         {
@@ -236,6 +225,7 @@ public final class LocalExchange
     {
         final ExchangeParts parts = new ExchangeParts(sources, instance);
         final int replica = StoreLayout.replicaOf(name);
+        final boolean hasStores = isStartingStores || supervisor.livePid(Instance.BRIDGE).isPresent();
         return switch (StoreLayout.storeOf(name))
         {
             case Instance.CASSANDRA -> new CassandraPart(sources, instance, System.getenv()).spec(replica);
@@ -243,7 +233,7 @@ public final class LocalExchange
             case Instance.BRIDGE -> parts.bridge();
             case Instance.GATEWAY -> parts.gateway(gatewayOptions);
             case Instance.MARKET -> parts.market();
-            default -> parts.node(Instance.nodeId(name)).by(nodeStarter.apply(Instance.nodeId(name)));
+            default -> parts.node(Instance.nodeId(name), hasStores).by(nodeStarter.apply(Instance.nodeId(name)));
         };
     }
 

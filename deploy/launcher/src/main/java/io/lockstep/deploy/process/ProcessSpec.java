@@ -16,8 +16,6 @@ import java.util.List;
  * @param retryForMs       a process that ends before it was ever ready is started again within this time, and twice on
  *                         a machine so busy that the first start took longer; 0 for never.
  * @param prepare          run on the calling thread just before the start.
- * @param niceness         how much it gives way to others from when it is ready; 0 for not at all. Until then it does
- *                         not, or on a full machine it would never be.
  */
 public record ProcessSpec(
     String name,
@@ -27,8 +25,7 @@ public record ProcessSpec(
     String endpoint,
     Readiness readiness,
     long retryForMs,
-    Runnable prepare,
-    int niceness)
+    Runnable prepare)
 {
     /**
      * @param starter program and arguments that start this process and become it.
@@ -38,7 +35,6 @@ public record ProcessSpec(
     {
         final List<String> whole = new ArrayList<>(starter);
         whole.addAll(command);
-        return new ProcessSpec(
-            name, List.copyOf(whole), workingDirectory, log, endpoint, readiness, retryForMs, prepare, niceness);
+        return new ProcessSpec(name, List.copyOf(whole), workingDirectory, log, endpoint, readiness, retryForMs, prepare);
     }
 }

@@ -184,22 +184,6 @@ public final class Supervisor
             .collect(Collectors.joining(", "));
     }
 
-    /**
-     * Let those of the processes that are to give way to others do so from now on.
-     *
-     * @param specs of processes that were started here.
-     */
-    public void giveWay(final List<ProcessSpec> specs)
-    {
-        for (final ProcessSpec spec : specs)
-        {
-            if (spec.niceness() > 0)
-            {
-                livePid(spec.name()).ifPresent((pid) -> GiveWay.of(pid, spec.niceness()));
-            }
-        }
-    }
-
     private boolean isRunning(
         final ProcessSpec spec, final Map<String, Long> retryAtMs, final Map<String, Integer> restarted,
         final long beginMs)

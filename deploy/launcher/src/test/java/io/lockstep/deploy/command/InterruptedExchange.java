@@ -39,7 +39,7 @@ final class InterruptedExchange
         final Instance instance, final LocalExchange exchange, final String what, final Path begun)
     {
         final ProcessSpec store = new ProcessSpec(Instance.KAFKA, List.of("sleep", "300"), instance.data("kafka"),
-            instance.log("kafka"), "", () -> "it never is", 0, () -> {}, 0);
+            instance.log("kafka"), "", () -> "it never is", 0, () -> {});
         exchange.supervisor().start(store);
         create(begun);
         switch (what)

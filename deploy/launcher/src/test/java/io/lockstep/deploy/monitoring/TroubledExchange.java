@@ -129,7 +129,7 @@ final class TroubledExchange implements AutoCloseable
         {
             case Instance.GATEWAY -> parts.gateway();
             case Instance.BRIDGE -> parts.bridge();
-            default -> parts.node(Instance.nodeId(name));
+            default -> parts.node(Instance.nodeId(name), true);
         };
         final List<String> command = new ArrayList<>(wrong.command);
         command.addAll(usual.command());
@@ -143,7 +143,7 @@ final class TroubledExchange implements AutoCloseable
             {
                 usual.prepare().run();
                 append(configuration, wrong.configuration);
-            }, 0));
+            }));
     }
 
     private static void append(final Path file, final String lines)

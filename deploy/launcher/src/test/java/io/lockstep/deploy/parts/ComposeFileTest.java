@@ -252,8 +252,9 @@ class ComposeFileTest
         for (int i = 0; i < 3; i++)
         {
             final Properties node = config("node" + i + ".properties");
-            final Set<String> expected = new HashSet<>(keys(ExchangeParts.renderNode(instance, settings, i)));
+            final Set<String> expected = new HashSet<>(keys(ExchangeParts.renderNode(instance, settings, i, 0)));
             assertTrue(expected.remove("datagram.bytes"), "only loopback takes larger datagrams than the default");
+            assertTrue(expected.remove("group.commit.ms"), "only nodes that share few cores batch their commands");
             assertEquals(expected, node.stringPropertyNames());
             assertEquals(Integer.toString(i), node.getProperty("node.id"));
         }

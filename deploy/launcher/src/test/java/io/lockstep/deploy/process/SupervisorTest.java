@@ -23,8 +23,6 @@ class SupervisorTest
 {
     /** The exit code used to be missing when a process was looked at between its end and its being reaped. */
     private static final int ENDS_TO_SEE = 40;
-    private static final int NICENESS = 7;
-    private static final int NICENESS_FIELD_AFTER_NAME = 16;
 
     @TempDir
     private Path dir;
@@ -46,7 +44,7 @@ class SupervisorTest
     private ProcessSpec spec(final String script, final Readiness readiness, final long retryForMs)
     {
         return new ProcessSpec("p", List.of("sh", "-c", script), dir, dir.resolve("p.log"), "7", readiness, retryForMs,
-            () -> {}, NICENESS);
+            () -> {});
     }
 
     private Readiness whenExists(final String file)
@@ -71,30 +69,6 @@ class SupervisorTest
         assertTrue(supervisor.stop("p", 10_000));
         assertTrue(ProcessIdentity.of(pid).isEmpty(), "survived");
         assertFalse(supervisor.pidFile("p").exists());
-    }
-
-    @Test
-    void shouldLetAProcessGiveWayWhenTold() throws IOException
-    {
-        assumeTrue(Programs.has("renice") && Files.exists(Path.of("/proc/self/stat")), "no renice, or not a Linux");
-        final ProcessSpec spec = spec("touch up; exec sleep 300", whenExists("up"), 0);
-        supervisor().start(spec);
-        supervisor.awaitReady(List.of(spec), 10_000);
-        final Path process = Path.of("/proc", Long.toString(supervisor.livePid("p").orElseThrow()));
-        final String before = niceness(process);
-        // Whoever is not root may change one session in a tenth of a second only.
-        supervisor.giveWay(List.of(spec, spec));
-        assertEquals(Integer.toString(NICENESS), niceness(process));
-        assertNotEquals(before, niceness(process), "what starts after it may need it to be quick");
-        final Path session = process.resolve("autogroup");
-        assumeTrue(Files.exists(session), "a Linux without weighed sessions");
-        assertTrue(Files.readString(session).trim().endsWith("nice " + NICENESS), Files.readString(session));
-    }
-
-    private static String niceness(final Path process) throws IOException
-    {
-        final String stat = Files.readString(process.resolve("stat"));
-        return stat.substring(stat.lastIndexOf(')') + 2).split(" ")[NICENESS_FIELD_AFTER_NAME];
     }
 
     @RepeatedTest(ENDS_TO_SEE)
