@@ -210,7 +210,7 @@ class HttpTransportTest
     }
 
     @Test
-    void shouldFailWithoutABridge()
+    void shouldFailWithoutABridge() throws IOException
     {
         server.stop(0);
         try (BridgeProbe probe = new BridgeProbe(url, 2_000_000, SystemNanoClock.INSTANCE))
