@@ -8,13 +8,11 @@
   <name>Lockstep :: Cluster Node</name>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>sbe-schemas</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>metrics</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>metrics</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

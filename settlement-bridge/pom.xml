@@ -7,8 +7,7 @@
   <artifactId>settlement-bridge</artifactId>
   <name>Lockstep :: Settlement Bridge</name>
   <dependencies>
-    <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>metrics</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>projection</artifactId></dependency>
     <dependency><groupId>net.openhft</groupId><artifactId>chronicle-queue</artifactId></dependency>
@@ -18,8 +17,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>metrics</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- What the bridge writes, the gateway reads. -->

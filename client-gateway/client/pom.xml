@@ -8,7 +8,7 @@
   <name>Lockstep :: Client</name>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>sbe-schemas</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><scope>test</scope></dependency>

@@ -7,7 +7,7 @@
   <artifactId>market</artifactId>
   <name>Lockstep :: Live Market</name>
   <dependencies>
-    <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

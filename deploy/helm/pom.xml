@@ -11,7 +11,7 @@
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>settings</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>launcher</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway</artifactId><scope>test</scope></dependency>

@@ -35,7 +35,7 @@ final class ExampleProject
         install("lockstep", Path.of("..", ".."), false);
         install("client-gateway", Path.of(".."), false);
         install("sbe-schemas", Path.of("..", "..", "sbe-schemas"), true);
-        install("settings", Path.of("..", "..", "deploy", "settings"), true);
+        install("runtime", Path.of("..", "..", "sbe-schemas", "runtime"), true);
         install("client", Path.of(""), true);
         copy(SOURCES.resolve("pom.xml"), PROJECT.resolve("pom.xml"));
         try (Stream<Path> files = Files.walk(SOURCES.resolve("src")))

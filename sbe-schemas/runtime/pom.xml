@@ -4,9 +4,9 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
-  <artifactId>settings</artifactId>
-  <name>Lockstep :: Deploy :: Settings</name>
-  <description>Reads configuration and key files for every process, and holds the idle strategies that they share</description>
+  <artifactId>runtime</artifactId>
+  <name>Lockstep :: Runtime</name>
+  <description>Configuration, metrics and idle strategies that all processes share</description>
   <dependencies>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -14,14 +14,14 @@
   <build>
     <plugins>
       <plugin>
-        <!-- io.lockstep.settings.testing compares the page of all keys with the code, in the tests of each process. -->
+        <!-- Test support for the other modules: it compares their keys and metrics with the manual. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
             <id>testing</id>
             <goals><goal>test-jar</goal></goals>
             <configuration>
-              <includes><include>io/lockstep/settings/testing/**</include></includes>
+              <includes><include>io/lockstep/*/testing/**</include></includes>
             </configuration>
           </execution>
         </executions>
