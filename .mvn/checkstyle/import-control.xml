@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE import-control PUBLIC "-//Checkstyle//DTD ImportControl Configuration 1.4//EN" "https://checkstyle.org/dtds/import_control_1_4.dtd">
-<!-- The arrows of docs/architecture.md: what each package may import. -->
+<!-- The arrows of docs/concepts/architecture.md: what each package may import. -->
 <import-control pkg="io.lockstep" strategyOnMismatch="allowed">
   <subpackage name="core" strategyOnMismatch="disallowed">
     <allow pkg="org.agrona.collections"/>

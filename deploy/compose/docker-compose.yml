@@ -13,7 +13,7 @@ x-process: &process
 
 x-node: &node
   <<: *process
-  # The heap, and 1 GB for everything else. Which heap how many orders and accounts need: docs/operations.md.
+  # The heap, and 1 GB for everything else. Which heap how many orders and accounts need: docs/operating/sizing.md.
   mem_limit: ${LOCKSTEP_NODE_MEMORY:-2g}
   environment:
     LOCKSTEP_NODE_HEAP: ${LOCKSTEP_NODE_HEAP:-1g}

@@ -1,4 +1,4 @@
-# The one source of alerts.yml, the dashboards and docs/operating/alerts.md. After a change run
+# The one source of alerts.yml, the dashboards and docs/reference/alerts.md. After a change run
 #   mvn -pl deploy/launcher -am test -Dtest=MonitoringTest -Dsurefire.failIfNoSpecifiedTests=false -Dmanual.tables=write
 alerts:
 

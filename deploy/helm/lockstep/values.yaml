@@ -1,4 +1,4 @@
-# "settings" are lines of the properties files, with the names of docs/operating/configuration.md.
+# "settings" are lines of the properties files, with the names of docs/reference/configuration.md.
 # Names and ports of the exchange's own processes, their folders and keys are filled in by the chart.
 
 # From where the cluster's machines can pull it. For an upgrade node, bridge and gateway can each have an "image" of
@@ -10,7 +10,7 @@ clusterDomain: cluster.local
 
 node:
   heap: 1g
-  # At least heap, sharedMemory, 0.5 GB and what lies beside the heap: docs/operations.md, "Memory of the nodes".
+  # At least heap, sharedMemory, 0.5 GB and what lies beside the heap: docs/operating/sizing.md, "Memory of the nodes".
   memory: 3Gi
   sharedMemory: 1Gi
   cpu: 4
@@ -26,7 +26,7 @@ node:
 
 gateway:
   heap: 1g
-  # At least heap, sharedMemory and 0.5 GB. Heap and disk: docs/operations.md, "Memory of the gateway".
+  # At least heap, sharedMemory and 0.5 GB. Heap and disk: docs/operating/sizing.md, "Memory of the gateway".
   memory: 2Gi
   sharedMemory: 256Mi
   cpu: 2

@@ -20,7 +20,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
  * Checks and applies the commands that place, replace, move, amend, cancel and look up orders. The checks follow the
- * order of docs/protocol/rejects.md, and the first broken rule is the answer. An accepted order goes to the
+ * order of docs/api/rejects.md, and the first broken rule is the answer. An accepted order goes to the
  * {@link MatchingEngine}.
  */
 final class OrderDesk

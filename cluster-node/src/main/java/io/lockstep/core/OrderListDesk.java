@@ -19,7 +19,7 @@ import java.util.Arrays;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Checks and applies the commands that place and cancel order lists. The checks follow docs/protocol/rejects.md.
+ * Checks and applies the commands that place and cancel order lists. The checks follow docs/api/rejects.md.
  * <p>
  * Two orders of which one cancels the other share one hold, which is that of the more expensive one. The first holds
  * all that it needs by itself. The second holds only what it needs beyond that. Pending orders hold nothing.

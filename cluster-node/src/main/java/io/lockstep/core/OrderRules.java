@@ -17,7 +17,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
  * Checks an order against the rules of its instrument and the owner's balance, in the order of
- * docs/protocol/rejects.md. The first broken rule is the answer. The checks also convert the order to ticks and lots.
+ * docs/api/rejects.md. The first broken rule is the answer. The checks also convert the order to ticks and lots.
  */
 final class OrderRules
 {

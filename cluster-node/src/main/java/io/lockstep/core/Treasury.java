@@ -11,7 +11,7 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Checks and applies money commands, each transfer id once. The checks follow the order of docs/protocol/rejects.md.
+ * Checks and applies money commands, each transfer id once. The checks follow the order of docs/api/rejects.md.
  */
 final class Treasury
 {

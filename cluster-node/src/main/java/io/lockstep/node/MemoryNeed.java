@@ -68,14 +68,14 @@ record MemoryNeed(long heapBytes, long recordBytes)
         if (maxHeapBytes / MEGABYTE < heapMegabytes() * REPORTED_PERCENT / 100)
         {
             warnings.add("heap of " + maxHeapBytes / MEGABYTE + " MB is less than the exchange may grow to need: set " +
-                "-Xmx" + heapMegabytes() + "m on every node, or what docs/operations.md says for fewer orders and " +
-                "accounts; when it is full, all nodes stop at the same place of the log");
+                "-Xmx" + heapMegabytes() + "m on every node, or what docs/operating/sizing.md says for fewer orders " +
+                "and accounts; when it is full, all nodes stop at the same place of the log");
         }
         final long neededMegabytes = heapMegabytes() + recordBytes / MEGABYTE;
         if (machineBytes / MEGABYTE < neededMegabytes)
         {
             warnings.add("memory of " + machineBytes / MEGABYTE + " MB is less than the " + neededMegabytes + " MB " +
-                "that the exchange may grow to need, see docs/operations.md");
+                "that the exchange may grow to need, see docs/operating/sizing.md");
         }
         return warnings;
     }

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The code in docs/embedding.md is that of the example project, which is built and run. */
+/** The code in docs/api/java-client.md is that of the example project, which is built and run. */
 class EmbeddingPageTest
 {
-    private static final Path PAGE = Path.of("..", "..", "docs", "embedding.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "api", "java-client.md");
     private static final Path EXAMPLE = Path.of("..", "example");
     private static final Pattern CODE = Pattern.compile("```(?:java|xml)\n(.*?)```", Pattern.DOTALL);
 

@@ -1,7 +1,7 @@
 package io.lockstep.core.types;
 
 /**
- * Why a command was refused. The order of the checks is in docs/protocol/rejects.md.
+ * Why a command was refused. The order of the checks is in docs/api/rejects.md.
  * The codes are those of the wire.
  */
 public enum RejectCode

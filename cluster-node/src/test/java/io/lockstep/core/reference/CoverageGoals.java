@@ -37,7 +37,7 @@ final class CoverageGoals
     static final Set<CloseReason> NOT_OF_ORDER_CLOSED =
         EnumSet.of(CloseReason.NONE, CloseReason.REPLACED, CloseReason.DISCONNECT, CloseReason.NOTIONAL);
 
-    /** Each command and the codes that docs/protocol/rejects.md has for it. */
+    /** Each command and the codes that docs/api/rejects.md has for it. */
     private static final String REFUSALS = """
         PLACE INVALID_REQUEST_ID INVALID_ENUM_VALUE UNKNOWN_ACCOUNT DUPLICATE_CLIENT_ORDER_ID STALE_REQUEST
         PLACE ACCOUNT_NOT_ACTIVE UNKNOWN_INSTRUMENT INSTRUMENT_NOT_TRADING INVALID_COMBINATION INVALID_EXPIRY

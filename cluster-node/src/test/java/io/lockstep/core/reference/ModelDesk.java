@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Commands about orders: each is a list of checks in the order of docs/protocol/rejects.md, then what it does.
+ * Commands about orders: each is a list of checks in the order of docs/api/rejects.md, then what it does.
  */
 final class ModelDesk
 {

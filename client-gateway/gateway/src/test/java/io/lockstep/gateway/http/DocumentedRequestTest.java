@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The request that the documentation shows, run as it stands there. */
 class DocumentedRequestTest
 {
-    private static final Path PAGE = Path.of("../../docs/protocol/http.md");
+    private static final Path PAGE = Path.of("../../docs/api/http.md");
 
     @Test
     @Timeout(60)

@@ -40,7 +40,8 @@ class KubernetesTest
     @BeforeAll
     static void start() throws IOException, GeneralSecurityException
     {
-        Assumptions.assumeTrue(ControlPlane.isInstalled(), "Kubernetes is not installed: see docs/hacking.md");
+        Assumptions.assumeTrue(
+            ControlPlane.isInstalled(), "Kubernetes is not installed: see docs/internals/contributing.md");
         kubernetes = new ControlPlane(Files.createDirectory(dir.resolve("control-plane")));
         kubernetes.kubectl("create", "namespace", Chart.NAMESPACE);
         final Instance exchange = new Instance(dir.resolve("exchange"));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Which settings Helm takes: all that the process has, but those that the chart fills in. */
 class SchemaTest
 {
-    private static final Path SETTINGS = Path.of("docs/operating/configuration.md");
+    private static final Path SETTINGS = Path.of("docs/reference/configuration.md");
     private static final Pattern TABLE =
         Pattern.compile("<!-- keys of (?:settlement )?(\\w+), written by the tests -->(.*?)<!-- end", Pattern.DOTALL);
     private static final Pattern KEY = Pattern.compile("(?m)^\\| `([a-z0-9.]+)`");

@@ -95,7 +95,7 @@ final class MonitoringSource
             final Map<String, Object> annotations = new LinkedHashMap<>();
             annotations.put("summary", text(alert, "summary"));
             annotations.put("description", text(alert, "meaning") + ' ' + text(alert, "action"));
-            annotations.put("runbook", "docs/operating/alerts.md#" + text(alert, "name").toLowerCase(Locale.ROOT));
+            annotations.put("runbook", "docs/reference/alerts.md#" + text(alert, "name").toLowerCase(Locale.ROOT));
             rule.put("annotations", annotations);
             rules.add(rule);
         }

@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MonitoringTest
 {
-    private static final Path MANUAL = Path.of("docs", "operating", "alerts.md");
+    private static final Path MANUAL = Path.of("docs", "reference", "alerts.md");
     private static final Pattern METRIC =
         Pattern.compile("\\b(?:lockstep|cluster|archive|driver|jvm|process)_[a-z0-9_]+");
     private static final Pattern DECLARED = Pattern.compile("^\\| `([a-z0-9_]+)", Pattern.MULTILINE);
@@ -57,7 +57,7 @@ class MonitoringTest
     {
         final Set<String> declared = new TreeSet<>();
         final Matcher metrics = DECLARED.matcher(
-            Files.readString(ManualTable.find(Path.of("docs", "operating", "metrics.md"))));
+            Files.readString(ManualTable.find(Path.of("docs", "reference", "metrics.md"))));
         while (metrics.find())
         {
             declared.add(metrics.group(1));

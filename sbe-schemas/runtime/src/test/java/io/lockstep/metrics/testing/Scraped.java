@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /** The values that a process told, by name and labels. */
 public final class Scraped
 {
-    private static final Path PAGE = Path.of("docs", "operating", "metrics.md");
+    private static final Path PAGE = Path.of("docs", "reference", "metrics.md");
 
     private final TreeMap<String, Double> values = new TreeMap<>();
     private final Set<String> names = new TreeSet<>();

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  */
 public final class ConfigurationPage
 {
-    private static final Path PAGE = Path.of("docs", "operating", "configuration.md");
+    private static final Path PAGE = Path.of("docs", "reference", "configuration.md");
 
     private ConfigurationPage()
     {
