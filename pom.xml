@@ -73,8 +73,8 @@
 
     <!-- One line to open what Agrona, the archive's checksums and Chronicle Queue reach into. -->
     <jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED</jvm.opens>
-    <!-- Tags that are slow by nature; each has its own documented command: mvn verify -Dtest.excludedGroups= -Dtest.groups=chaos -->
-    <test.excludedGroups>soak,chaos,many-seeds,alerts</test.excludedGroups>
+    <!-- JUnit tags. The profile system runs the first; docs/internals/testing.md has the command for the second. -->
+    <test.excludedGroups>system,alerts</test.excludedGroups>
     <test.groups></test.groups>
     <test.jvmArgs></test.jvmArgs>
   </properties>
@@ -263,6 +263,15 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Only the tests that start nodes, stores or a browser. -->
+      <id>system</id>
+      <properties>
+        <test.groups>system</test.groups>
+        <test.excludedGroups></test.excludedGroups>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
     <profile>
       <!-- The engine that ours is compared with: only bench and CI need it. -->
       <id>exchange-core</id>

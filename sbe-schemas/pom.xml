@@ -28,7 +28,7 @@
               <includePluginDependencies>true</includePluginDependencies>
               <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
               <systemProperties>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/generated-sources/sbe</value></systemProperty>
+                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/sbe-output</value></systemProperty>
                 <systemProperty><key>sbe.validation.stop.on.error</key><value>true</value></systemProperty>
                 <systemProperty><key>sbe.validation.warnings.fatal</key><value>true</value></systemProperty>
                 <systemProperty><key>sbe.xinclude.aware</key><value>true</value></systemProperty>
@@ -42,6 +42,21 @@
                 <argument>${project.basedir}/src/main/resources/event-protocol.xml</argument>
                 <argument>${project.basedir}/src/main/resources/snapshot.xml</argument>
               </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- SbeTool rewrites every file. This copy skips unchanged ones, so that Maven does not recompile every module. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>copy-changed-codecs</id>
+            <phase>process-sources</phase>
+            <goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/generated-sources/sbe</outputDirectory>
+              <resources><resource><directory>${project.build.directory}/sbe-output</directory></resource></resources>
             </configuration>
           </execution>
         </executions>

@@ -76,6 +76,16 @@
       <property name="ignoreComments" value="true"/>
     </module>
     <module name="RegexpSinglelineJava">
+      <property name="format" value="(?i:seed)\w* = .*(nanoTime|currentTimeMillis)\("/>
+      <property name="message" value="tests have a fixed seed: use Long.getLong(&quot;lockstep.seed&quot;, 1)"/>
+      <property name="ignoreComments" value="true"/>
+    </module>
+    <module name="RegexpSinglelineJava">
+      <property name="format" value="@Tag\((?!&quot;(system|alerts)&quot;)"/>
+      <property name="message" value="no build runs this tag: use system"/>
+      <property name="ignoreComments" value="true"/>
+    </module>
+    <module name="RegexpSinglelineJava">
       <property name="format" value="Thread\.sleep\("/>
       <property name="message" value="wait on a condition, not on time"/>
       <property name="ignoreComments" value="true"/>

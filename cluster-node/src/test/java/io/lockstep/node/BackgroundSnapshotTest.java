@@ -10,6 +10,7 @@ import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * All nodes are killed while one of them makes a snapshot in the background, at each stage of it. They start again with
  * all that was acknowledged.
  */
+@Tag("system")
 @Timeout(600)
 class BackgroundSnapshotTest
 {

@@ -8,6 +8,7 @@ import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /**
  * The disk spoils the newest snapshot. The node starts from the one before it, and comes to the same state.
  */
+@Tag("system")
 @Timeout(240)
 class BrokenSnapshotsTest
 {

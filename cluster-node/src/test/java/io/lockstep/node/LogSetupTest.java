@@ -9,6 +9,7 @@ import io.aeron.protocol.SetupFlyweight;
 import io.lockstep.idle.WakeupGroup;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /**
  * The driver's own clock stands still here. So it sends each datagram once, and what comes again is repeated.
  */
+@Tag("system")
 @Timeout(60)
 class LogSetupTest
 {

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * The node as the operating system sees it: exit codes, signals, and starting again at once after being killed.
  */
+@Tag("system")
 @Timeout(300)
 class NodeProcessTest
 {

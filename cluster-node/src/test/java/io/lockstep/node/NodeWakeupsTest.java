@@ -15,6 +15,7 @@ import io.lockstep.testing.TestPrincipals;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
  * Three nodes without ticks and heartbeats, whose threads sleep nearly as long as Aeron's liveness timeouts allow. Each
  * loop runs into the test's timeout if its steps wait for the end of a sleep.
  */
+@Tag("system")
 @Timeout(100)
 class NodeWakeupsTest
 {

@@ -13,13 +13,13 @@ import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * What a node takes as a snapshot at some place of the log, the second process makes byte for byte: Aeron's parts and
  * the core's.
  */
+@Tag("system")
 @Timeout(120)
 class SnapshotProcessTest
 {
@@ -101,7 +102,7 @@ class SnapshotProcessTest
     @Test
     void shouldMakeByteForByteWhatTheNodeTakes()
     {
-        final long seed = ThreadLocalRandom.current().nextLong();
+        final long seed = Long.getLong("lockstep.seed", 1);
         System.out.println("seed " + seed);
         try (cluster)
         {

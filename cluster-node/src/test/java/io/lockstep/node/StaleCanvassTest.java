@@ -20,8 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * A leader whose only follower is gone, and a former leader that says it has a long log. The log goes on by itself, ten
  * times a second, whenever two nodes count as having it.
  */
+@Tag("system")
 @Timeout(120)
-@Tag("chaos")
 class StaleCanvassTest
 {
     private static final int NODES = 3;

@@ -9,6 +9,7 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * A leader that crashed with commands which nobody else has comes back without them, before it counts in a quorum.
  */
+@Tag("system")
 @Timeout(90)
 class StaleTailTest
 {

@@ -5,6 +5,7 @@ import io.aeron.cluster.RecordingLog;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * Nodes that come to their gate, among others of which only the pages are there.
  */
+@Tag("system")
 @Timeout(60)
 class StartGateTest
 {

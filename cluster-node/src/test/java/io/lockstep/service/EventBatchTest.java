@@ -14,6 +14,7 @@ import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.testing.Await;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A batch puts the same bytes into the log as one claim after the other. */
+@Tag("system")
 @Timeout(60)
 class EventBatchTest
 {

@@ -105,7 +105,7 @@ class LogLookaheadTest
     @Test
     void shouldTakeWhateverLiesThere()
     {
-        final long seed = Long.getLong("lockstep.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final SplittableRandom random = new SplittableRandom(seed);
         final byte[] bytes = new byte[term.buffer.capacity()];
         for (int i = 0; i < RUNS; i++)

@@ -14,8 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 /**
  * Nodes that would wait ten minutes for a silent leader. So whenever they elect another, they knew that it had ended.
  */
+@Tag("system")
 @Timeout(120)
-@Tag("chaos")
 class LeaderEndTest
 {
     private static final int NODES = 3;

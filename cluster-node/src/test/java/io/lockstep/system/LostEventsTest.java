@@ -4,6 +4,7 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * Nobody waits for the disk to have the events, only for the log. What a power cut takes of them, the log yields again.
  */
+@Tag("system")
 @Timeout(120)
 class LostEventsTest
 {

@@ -23,6 +23,7 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,6 +48,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * One real node: who may do what, who hears what, and what stops it.
  */
+@Tag("system")
 @Timeout(60)
 class NodeSystemTest
 {

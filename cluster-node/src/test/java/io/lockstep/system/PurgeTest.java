@@ -14,6 +14,7 @@ import io.lockstep.testing.TestTrading;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Nodes delete the part of the log that nobody needs, and old events. A node that was away comes back,
  * and so does one without data.
  */
+@Tag("system")
 @Timeout(240)
 class PurgeTest
 {

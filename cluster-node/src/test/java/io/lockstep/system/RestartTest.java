@@ -5,6 +5,7 @@ import io.lockstep.node.ChallengeResponse;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A client that would wait an hour for the next leader. So when its session ends, it was told.
  */
+@Tag("system")
 @Timeout(120)
 class RestartTest
 {

@@ -10,6 +10,7 @@ import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Three nodes of an earlier release become nodes of today's, one after the other, while orders go on. Nodes of both
  * releases record the same events.
  */
+@Tag("system")
 @Timeout(600)
 class RollingUpgradeTest
 {

@@ -10,6 +10,7 @@ import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /**
  * A client that asks much and reads late gets every answer, once and in order, and delays nobody.
  */
+@Tag("system")
 @Timeout(60)
 class SlowReaderTest
 {

@@ -16,6 +16,7 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * prints how long they waited. {@code -Dsnapshot.orders} sets how many orders are open, {@code -Dsnapshot.nodes} how
  * many nodes there are, and {@code -Dsnapshot.rounds} how often each way is tried.
  */
+@Tag("system")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class SnapshotWaitTest
 {

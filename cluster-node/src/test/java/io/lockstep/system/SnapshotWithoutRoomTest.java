@@ -10,6 +10,7 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * Three nodes on one disk that somebody else fills: they take no snapshot and trade on. Needs root for the disk.
  */
+@Tag("system")
 @Timeout(120)
 class SnapshotWithoutRoomTest
 {

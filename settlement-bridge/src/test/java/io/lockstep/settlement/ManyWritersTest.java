@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Two bridges divide the work of one store. One dies and comes back, and another takes its part for its own. They are
  * real processes on a real Cassandra; skipped, with the reason, where none can be started.
  */
-@Tag("chaos")
+@Tag("system")
 @Timeout(900)
 class ManyWritersTest
 {

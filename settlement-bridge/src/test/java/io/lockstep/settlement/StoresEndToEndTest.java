@@ -15,6 +15,7 @@ import io.lockstep.settlement.verify.StoreReader;
 import io.lockstep.settlement.verify.StreamCheck;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * A long stream through the journal into a real Kafka and a real Cassandra, which the verifier then reads. Sinks die on
  * the way. Prints the rate; {@code -Dbridge.events=100000} makes it a measurement.
  */
+@Tag("system")
 @Timeout(300)
 class StoresEndToEndTest
 {

@@ -39,7 +39,7 @@ class PendingCommandsTest
     @Test
     void shouldKeepOrderAndWindowsWhateverIsAnswered()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         final PendingCommands pending = new PendingCommands(CAPACITY, WINDOW);
         final List<Command> model = new ArrayList<>();

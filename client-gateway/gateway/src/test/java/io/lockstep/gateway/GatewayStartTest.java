@@ -13,6 +13,7 @@ import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * It prints how long each took; {@code -Dstart.events} sets how many events there are. With
  * {@code -Dstart.past=false} no gateway reads the past, which takes minutes when there are millions.
  */
+@Tag("system")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class GatewayStartTest
 {

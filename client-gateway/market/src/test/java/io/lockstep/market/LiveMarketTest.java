@@ -5,6 +5,7 @@ import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The process as the operating system sees it, and what it is told. No exchange runs here. */
+@Tag("system")
 class LiveMarketTest
 {
     @TempDir

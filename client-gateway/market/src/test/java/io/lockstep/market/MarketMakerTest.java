@@ -10,6 +10,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The market beside a real exchange and a real gateway, as people use it. */
+@Tag("system")
 class MarketMakerTest
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -6,6 +6,7 @@ import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.testing.TestCluster;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * On a busy machine a client sends again what is not answered soon. That changes nothing, but a refusal is then
  * recorded twice, so refusals are left out.
  */
+@Tag("system")
 class SameSeedTest
 {
     private static final int STEPS = 600;

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * The gateway's trading page, as somebody uses it who trades in the live market. One exchange and one browser for all,
  * because they take longest to start.
  */
+@Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TradingPageTest
 {
@@ -79,7 +81,7 @@ class TradingPageTest
         {
             script = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
-        final long seed = System.nanoTime() & 0xFFFF_FFFFL;
+        final long seed = Long.getLong("lockstep.seed", 1) & 0xFFFF_FFFFL;
 
         final Map<?, ?> answer = browser.run("""
             const [module, seed, done] = arguments;

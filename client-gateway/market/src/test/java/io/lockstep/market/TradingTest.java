@@ -2,6 +2,7 @@ package io.lockstep.market;
 
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -12,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The market on a real exchange where things happen that it has not done. */
+@Tag("system")
 @Timeout(120)
 class TradingTest
 {

@@ -18,7 +18,7 @@ class HashIndexTest
     @Test
     void shouldAgreeWithAHashMap()
     {
-        final long seed = Long.getLong("projection.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final SplittableRandom random = new SplittableRandom(seed);
         final HashIndex<Item> index = new HashIndex<>(Item::key);
         final Map<Long, Item> expected = new HashMap<>();

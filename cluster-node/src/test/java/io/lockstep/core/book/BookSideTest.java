@@ -28,7 +28,7 @@ class BookSideTest
         "SELL,8", "SELL,12", "SELL,20", "SELL,40", "SELL,62", "SELL,63"})
     void shouldAgreeWithASortedMap(final Side side, final int bits)
     {
-        final long seed = Long.getLong("lockstep.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final String what = side + " " + bits + " -Dlockstep.seed=" + seed;
         final SplittableRandom random = new SplittableRandom(seed);
         final BookSide tested = new BookSide(side, orders.memory);

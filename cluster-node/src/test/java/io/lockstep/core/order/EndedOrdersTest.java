@@ -37,7 +37,7 @@ class EndedOrdersTest
     @Test
     void shouldRememberTheLastOfAllAndTheLastOfEachAccount()
     {
-        final long seed = Long.getLong("lockstep.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         System.out.println("EndedOrdersTest -Dlockstep.seed=" + seed);
         final Random random = new Random(seed);
         int count = 0;

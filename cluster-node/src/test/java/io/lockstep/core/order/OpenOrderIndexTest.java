@@ -74,7 +74,7 @@ class OpenOrderIndexTest
     @Test
     void shouldAnswerAsAListDoes()
     {
-        final long seed = Long.getLong("lockstep.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final String what = "-Dlockstep.seed=" + seed;
         final SplittableRandom random = new SplittableRandom(seed);
         final List<List<Open>> model = new ArrayList<>();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.process.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** The script deploy/lockstep in a tree of its own, with a Maven and a Java that only write down their calls. */
 class FrontScriptTest
@@ -36,11 +40,22 @@ class FrontScriptTest
         """;
     private static final String JAVA = "#!/bin/sh\nprintf '%s\\n' \"$@\"\n";
 
-    @TempDir
+    @TempDir(factory = SharedTempDir.class)
     private Path dir;
     private Path root;
     private Path calls;
     private Path library;
+
+    /** Other users may be unable to reach the build folder, which is the default. */
+    static final class SharedTempDir implements TempDirFactory
+    {
+        @Override
+        public Path createTempDirectory(final AnnotatedElementContext element, final ExtensionContext context)
+            throws IOException
+        {
+            return Files.createTempDirectory(Path.of("/tmp"), "lockstep-script");
+        }
+    }
 
     private record Result(int exitCode, List<String> lines)
     {
@@ -120,6 +135,41 @@ class FrontScriptTest
     }
 
     @Test
+    void shouldTranslateTestCommandsForMaven() throws Exception
+    {
+        program(root.resolve("cluster-node/src/test/java/OneTest.java"), "Long.getLong(\"lockstep.seed\", 1)");
+        program(root.resolve("client-gateway/client/src/test/java/TwoIT.java"), "");
+
+        run("deploy/lockstep", "test");
+        run("deploy/lockstep", "test", "--system");
+        run("deploy/lockstep", "test", "OneTest#shouldWork", "-Dx=1");
+        run("deploy/lockstep", "test", "TwoIT");
+        final Result unknown = run("deploy/lockstep", "test", "ThreeTest");
+
+        final List<String> arguments = Files.readAllLines(Path.of(calls + ".arguments"));
+        assertEquals(List.of("-B verify", "-B verify -Psystem"), arguments.subList(0, 2));
+        assertTrue(arguments.get(2).matches("-B package -pl cluster-node -am .*-Dtest=OneTest#shouldWork -Dx=1"));
+        assertTrue(arguments.get(3).matches("-B verify -pl client-gateway/client -am .*-Dit.test=TwoIT"));
+        assertEquals(4, arguments.size());
+        assertEquals(1, unknown.exitCode);
+        assertEquals(List.of("lockstep: no test class is named ThreeTest"), unknown.lines);
+    }
+
+    @Test
+    void shouldDrawANewSeedForRandomTestsOnly() throws Exception
+    {
+        program(root.resolve("cluster-node/src/test/java/OneTest.java"), "Long.getLong(\"lockstep.seed\", 1)");
+        program(root.resolve("cluster-node/src/test/java/TwoTest.java"), "");
+
+        final Result result = run("deploy/lockstep", "test", "--new-seeds", "0");
+
+        final String seed = result.option("lockstep: seed ");
+        assertTrue(seed.matches("\\d+"), result.toString());
+        final String arguments = Files.readString(Path.of(calls + ".arguments"));
+        assertTrue(arguments.endsWith(" -Dtest=OneTest -Dlockstep.seed=" + seed + "\n"), arguments);
+    }
+
+    @Test
     void shouldHelpWithoutABuild() throws Exception
     {
         for (final String[] command : new String[][]{{"--help"}, {"-h"}, {"up", "--help"}})
@@ -173,12 +223,16 @@ class FrontScriptTest
     @Test
     void shouldHaveUnixLineEndsInACheckoutOfWindows() throws Exception
     {
-        assumeTrue(Files.exists(REAL_ROOT.resolve(".git")), "not a checkout of git");
+        assumeTrue(Programs.has("git"), "git is not installed");
+        final List<String> scripts = List.of("deploy/lockstep", ".ci/run");
+        Files.copy(REAL_ROOT.resolve(".gitattributes"), root.resolve(".gitattributes"));
+        program(root.resolve(".ci/run"), Files.readString(REAL_ROOT.resolve(".ci/run")));
         final Path clone = dir.resolve("clone");
-        final Result result = execute(new ProcessBuilder(
-            "git", "clone", "-q", "-c", "core.autocrlf=true", "file://" + REAL_ROOT, clone.toString()));
+        final Result result = execute(new ProcessBuilder("sh", "-c",
+            "git init -q && git add . && git -c core.autocrlf=true checkout-index -a --prefix=../clone/")
+            .directory(root.toFile()));
         assertEquals(0, result.exitCode, result.toString());
-        for (final String script : List.of("deploy/lockstep", ".ci/run"))
+        for (final String script : scripts)
         {
             assertFalse(Files.readString(clone.resolve(script)).contains("\r"), script);
         }
@@ -186,7 +240,7 @@ class FrontScriptTest
 
     private static void copyScripts(final Path folder) throws IOException
     {
-        for (final String script : List.of("lockstep", "java.sh"))
+        for (final String script : List.of("lockstep", "java.sh", "test.sh"))
         {
             program(folder.resolve(script), Files.readString(REAL_ROOT.resolve("deploy").resolve(script)));
         }
@@ -219,9 +273,6 @@ class FrontScriptTest
         if (isRoot())
         {
             words.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
-            final List<String> look = new ArrayList<>(words);
-            look.addAll(List.of("test", "-r", root.resolve("pom.xml").toString()));
-            assumeTrue(0 == execute(new ProcessBuilder(look)).exitCode, "others cannot reach the folder of this test");
         }
         words.addAll(List.of(root.resolve("deploy/lockstep").toString(), command));
         return execute(new ProcessBuilder(words));

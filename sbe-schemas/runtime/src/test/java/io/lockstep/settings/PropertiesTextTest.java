@@ -27,7 +27,7 @@ class PropertiesTextTest
     @Test
     void shouldReadWhatPropertiesRead() throws IOException
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++)
         {

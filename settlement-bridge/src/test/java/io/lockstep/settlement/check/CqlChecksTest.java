@@ -9,6 +9,7 @@ import io.lockstep.settlement.cql.ScyllaProxy;
 import io.lockstep.settlement.cql.SecuredStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ import static io.lockstep.settlement.cql.SecuredStore.GATEWAY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("system")
 @Timeout(300)
 class CqlChecksTest
 {

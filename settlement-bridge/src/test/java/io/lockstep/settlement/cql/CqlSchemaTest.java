@@ -11,6 +11,7 @@ import io.lockstep.settlement.SinkHaltedException;
 import io.lockstep.settlement.SinkStatus;
 import io.lockstep.settlement.cql.ScyllaDialect.Release;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Creating, checking and dropping the schema on a real Cassandra, as users with the documented permissions. */
+@Tag("system")
 @Timeout(300)
 class CqlSchemaTest
 {

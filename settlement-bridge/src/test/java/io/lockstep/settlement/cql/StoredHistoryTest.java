@@ -31,6 +31,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * everything. Both have the documented permissions, and most reads pass through the ScyllaDB proxy. Skipped, with
  * the reason, where no Cassandra can be started.
  */
+@Tag("system")
 @Timeout(180)
 class StoredHistoryTest
 {
@@ -185,7 +187,7 @@ class StoredHistoryTest
     @Test
     void shouldFindTheSameTradesAsAModelThatKeepsAll()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
         try (StoredHistory history = open())
@@ -315,7 +317,7 @@ class StoredHistoryTest
     @Test
     void shouldFindTheSameOrdersAsAModelThatKeepsAll()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
         try (StoredHistory history = open())
@@ -358,7 +360,7 @@ class StoredHistoryTest
     {
         final ReadModel half = new ReadModel(EVERYTHING, EVERYTHING);
         events.subList(0, EVENTS / 2).forEach((event) -> half.apply(event.buffer(), 0));
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
         try (StoredHistory history = open())
@@ -414,7 +416,7 @@ class StoredHistoryTest
     @Test
     void shouldFindTheSameMarketTradesAsAModelThatKeepsAll()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
         try (StoredHistory history = open())
@@ -442,7 +444,7 @@ class StoredHistoryTest
     @Test
     void shouldFindTheSameDepositsAndWithdrawalsAsAModelThatKeepsAll()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
         try (StoredHistory history = open())

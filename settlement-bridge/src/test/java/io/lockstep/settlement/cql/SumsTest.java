@@ -71,7 +71,7 @@ class SumsTest
     @Test
     void shouldComeToTheSameWhateverIsWrittenAgain()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         final List<SettlementEvent> events = every(71, EventStreamFixture.random(seed, 3_000).events());
         final RowsInMemory store = new RowsInMemory();
@@ -122,7 +122,7 @@ class SumsTest
     @Test
     void shouldLeaveOutWhatLacksEventsUntilAllAreWrittenAgain()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final List<SettlementEvent> events = every(71, EventStreamFixture.random(seed, 3_000).events());
         final RowsInMemory store = writtenOnce(events.subList(0, 1_500));
         SUMS.forEach(store::drop);
@@ -151,7 +151,7 @@ class SumsTest
     @Test
     void shouldComeToTheSameWhenSeveralWriteAPartEach()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         final List<SettlementEvent> events = every(71, EventStreamFixture.random(seed, 3_000).events());
         final RowsInMemory store = new RowsInMemory();

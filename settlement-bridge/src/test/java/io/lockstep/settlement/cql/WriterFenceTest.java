@@ -172,7 +172,7 @@ class WriterFenceTest
     @Test
     void shouldHaveOneWriterWhoeverSleeps()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         final List<Bridge> bridges = new ArrayList<>();
         for (int i = 0; i < 4; i++)

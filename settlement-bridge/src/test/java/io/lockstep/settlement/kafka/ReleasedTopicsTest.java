@@ -3,6 +3,7 @@ package io.lockstep.settlement.kafka;
 import io.lockstep.settlement.TestConfiguration;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
  * Consumers that were written against a release find its topics. The number of partitions stays too, since it decides
  * which records stay in order.
  */
+@Tag("system")
 @Timeout(90)
 class ReleasedTopicsTest
 {

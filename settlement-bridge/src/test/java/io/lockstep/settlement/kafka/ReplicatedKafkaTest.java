@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Three real brokers. Broker 1 leads the topic that a test disturbs, and broker 2 leads the others. */
+@Tag("system")
 @Timeout(180)
 class ReplicatedKafkaTest
 {
@@ -164,7 +165,6 @@ class ReplicatedKafkaTest
         shouldNotRepeatRecordsAboveTheHighWatermark(BALANCE_EVENTS, "first");
     }
 
-    @Tag("chaos")
     @ParameterizedTest
     @CsvSource({"engine.outputs, first", "engine.outputs, second", "balance.events, second"})
     void shouldNotRepeatRecordsAboveTheHighWatermark(final String topic, final String nextOwner) throws Exception
@@ -180,7 +180,6 @@ class ReplicatedKafkaTest
     }
 
     /** The new leader lacks the records, so its end looks settled. Then the follower that has them is elected. */
-    @Tag("chaos")
     @Test
     void shouldNotRepeatRecordsThatOnlyAFollowerHas() throws Exception
     {
@@ -207,7 +206,6 @@ class ReplicatedKafkaTest
     }
 
     /** The leader has the records and no follower has. They are truncated, and must be written again. */
-    @Tag("chaos")
     @Test
     void shouldWriteAgainTheRecordsThatANewLeaderTruncates() throws Exception
     {
@@ -223,7 +221,6 @@ class ReplicatedKafkaTest
     }
 
     /** A request of the closed session is still in the network when the same bridge starts again. */
-    @Tag("chaos")
     @Test
     void shouldNotRepeatRecordsThatArriveAfterARestart() throws Exception
     {

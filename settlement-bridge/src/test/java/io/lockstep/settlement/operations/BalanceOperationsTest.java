@@ -65,6 +65,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * A real broker and a real node: what becomes of records, whatever is repeated and whatever dies. The bridge has the
  * documented rights only, its clock is a minute slow, and the answers are read with Kafka's default isolation.
  */
+@Tag("system")
 @Timeout(300)
 class BalanceOperationsTest
 {
@@ -374,7 +375,6 @@ class BalanceOperationsTest
     }
 
     /** Two sessions in a row are killed between two answers. */
-    @Tag("chaos")
     @Test
     void shouldWriteOnlyTheMissingAnswersOfABatchThatWasCutShort() throws Exception
     {
@@ -436,8 +436,8 @@ class BalanceOperationsTest
     @Test
     void shouldApplyAndAnswerOnceWhateverIsRepeatedAndWhateverDies() throws Exception
     {
-        final long seed = Long.getLong("operations.seed", System.nanoTime());
-        System.out.println("operations.seed=" + seed);
+        final long seed = Long.getLong("lockstep.seed", 1);
+        System.out.println("lockstep.seed=" + seed);
         final Random random = new Random(seed);
         final int users = 12;
         for (int user = 0; user < users; user++)

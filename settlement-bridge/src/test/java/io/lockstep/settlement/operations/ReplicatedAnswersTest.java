@@ -29,7 +29,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Three real brokers and a real node. The answers are read with Kafka's default isolation. */
-@Tag("chaos")
+@Tag("system")
 @Timeout(300)
 class ReplicatedAnswersTest
 {

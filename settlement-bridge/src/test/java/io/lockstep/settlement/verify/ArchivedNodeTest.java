@@ -15,6 +15,7 @@ import io.lockstep.settlement.EventSource;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.SettlementEvent;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A real archive that holds what a node records. */
+@Tag("system")
 @Timeout(90)
 class ArchivedNodeTest
 {

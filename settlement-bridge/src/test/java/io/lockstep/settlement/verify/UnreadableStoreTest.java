@@ -8,6 +8,7 @@ import com.datastax.oss.simulacron.server.Server;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.TestConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A source that does not answer is no difference, and no success. */
+@Tag("system")
 @Timeout(60)
 class UnreadableStoreTest
 {

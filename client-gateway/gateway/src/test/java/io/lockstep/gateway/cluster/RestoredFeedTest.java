@@ -39,7 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class RestoredFeedTest
 {
     private static final int COMMANDS = 2_000;
-    private static final long SEED = Long.getLong("model.seed", System.nanoTime() >>> 1);
+    private static final long SEED = Long.getLong("lockstep.seed", 1);
     private static final RandomExchange EXCHANGE = new RandomExchange(SEED, COMMANDS, COMMANDS / 2);
     private static final RandomExchange OTHER_EXCHANGE = new RandomExchange(SEED + 1, COMMANDS, COMMANDS / 2);
 

@@ -26,7 +26,7 @@ class DepthPropertyTest
     @Test
     void shouldShowWhatANaiveBookShows()
     {
-        final long seed = Long.getLong("depth.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final RandomMarket market = new RandomMarket(script, new Random(seed));
         script.reference();
         for (int i = 0; i < COMMANDS; i++)

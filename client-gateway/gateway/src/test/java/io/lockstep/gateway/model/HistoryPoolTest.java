@@ -47,7 +47,7 @@ class HistoryPoolTest
     @Test
     void shouldTakeFromTheLongestHistoryWhenAllAreFull()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         for (int run = 0; run < 50; run++)
         {

@@ -39,7 +39,7 @@ public class ModelWriterTest
 
     public static LongStream seeds()
     {
-        final long first = Long.getLong("model.seed", System.nanoTime() >>> 1);
+        final long first = Long.getLong("lockstep.seed", 1);
         return LongStream.range(first, first + Long.getLong("model.seeds", 8));
     }
 

@@ -14,7 +14,7 @@ class TimeSearchTest
 {
     private static final int BUCKET_SIZE = 1_000;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("lockstep.seed", 1);
     private final Random random = new Random(seed);
     private int questions;
 

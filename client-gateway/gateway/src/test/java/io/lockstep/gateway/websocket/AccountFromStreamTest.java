@@ -27,7 +27,7 @@ class AccountFromStreamTest
     @Test
     void shouldFindOutWhatWasMissed(@TempDir final Path directory) throws IOException
     {
-        final long seed = Long.getLong("account.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         try (HttpFixture http = new HttpFixture(directory))
         {

@@ -90,7 +90,7 @@ class ApiMethodTest
     {
         try (HttpFixture http = new HttpFixture(directory); ApiClient client = new ApiClient(http, ""))
         {
-            final long seed = Long.getLong("method.seed", System.nanoTime());
+            final long seed = Long.getLong("lockstep.seed", 1);
             final EventScript script = http.cluster.script;
             final RandomMarket market = new RandomMarket(script, new Random(seed));
             for (int i = 0; i < ORDERS; i++)

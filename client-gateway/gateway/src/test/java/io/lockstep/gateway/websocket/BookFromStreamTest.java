@@ -27,7 +27,7 @@ class BookFromStreamTest
     @Test
     void shouldFollowTheBookWithoutAGap(@TempDir final Path directory) throws IOException
     {
-        final long seed = Long.getLong("book.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         try (HttpFixture http = new HttpFixture(directory))
         {

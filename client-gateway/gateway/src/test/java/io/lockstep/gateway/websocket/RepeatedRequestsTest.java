@@ -8,6 +8,7 @@ import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Copies, retries and reused ids on three real nodes. Each copy goes to another gateway than the first. */
+@Tag("system")
 class RepeatedRequestsTest
 {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,12 +18,13 @@ import java.util.Random;
  * A client follows book and account while people trade at random, two leaders are killed and the gateway is started
  * again. {@code -Dstreams.commands} sets how much is traded, {@code -Dstreams.seed} repeats a run.
  */
+@Tag("system")
 @Timeout(1_800)
 class StreamsThroughFailuresTest
 {
     private static final int ROUNDS = 10;
     private static final int COMMANDS = Integer.getInteger("streams.commands", 600);
-    private static final long SEED = Long.getLong("streams.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("lockstep.seed", 1);
 
     @TempDir
     private Path directory;

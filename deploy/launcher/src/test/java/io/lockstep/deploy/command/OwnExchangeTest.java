@@ -15,12 +15,14 @@ import io.lockstep.deploy.process.CommandFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a command leaves of the exchange that it started for itself. */
+@Tag("system")
 class OwnExchangeTest
 {
     private static final int SIGTERM_EXIT_CODE = 143;

@@ -5,6 +5,7 @@ import io.lockstep.deploy.parts.Json;
 import io.lockstep.settings.testing.ManualTable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** {@code rsyslog-lockstep.conf} in a real rsyslogd. */
+@Tag("system")
 class LogShippingTest
 {
     private static final String CRASH = "# A fatal error has been detected by the Java \"Runtime\" Environment:";

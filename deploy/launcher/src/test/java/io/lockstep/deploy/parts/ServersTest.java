@@ -33,11 +33,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Kafka and a real Cassandra, started and stopped as the command line does it. */
+@Tag("system")
 class ServersTest
 {
     private static final Set<String> SERVERS = Set.of(Instance.KAFKA, Instance.CASSANDRA);

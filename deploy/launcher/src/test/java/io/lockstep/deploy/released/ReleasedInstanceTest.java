@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A whole instance that the first release left: nodes, Kafka and Cassandra open its data, and everything in it is as it
  * was. The ports are others: no data depends on them.
  */
+@Tag("system")
 class ReleasedInstanceTest
 {
     /** As the data was left, and as it is when no transfer is remembered any more, a week later. */

@@ -18,7 +18,6 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
  */
 public final class Fuzzer
 {
-    private static final long CI_SEED = 1;
     private static final int BATCH_INPUTS = 1_000;
     private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(60);
     private static final int MAX_SHOWN_BYTES = 600;
@@ -26,7 +25,7 @@ public final class Fuzzer
 
     private final String name;
     private final int scale = Integer.getInteger("fuzz.scale", 1);
-    private final long seed = Long.getLong("fuzz.seed", 1 == scale ? CI_SEED : System.nanoTime());
+    private final long seed = Long.getLong("lockstep.seed", 1);
     private final List<byte[]> samples = new ArrayList<>();
     private final List<byte[]> tokens = new ArrayList<>();
     private int maxInputBytes = 4_096;
