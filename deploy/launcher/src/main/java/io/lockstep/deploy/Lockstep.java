@@ -34,10 +34,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * The front door: {@code deploy/lockstep COMMAND}. Ends with 0 if the command did its work, 1 if it failed, 2 if the
- * command line was wrong.
- */
+/** Entry point of {@code deploy/lockstep COMMAND}. Exit codes: 0 success, 1 failure, 2 usage error. */
 @Command(
     name = "lockstep",
     mixinStandardHelpOptions = true,
@@ -71,12 +68,9 @@ public final class Lockstep implements Runnable
     {
     }
 
-    /**
-     * @param arguments of the command line.
-     */
     public static void main(final String[] arguments)
     {
-        // Digits and letters in configuration files and commands are the same in every country.
+        // Rendered configuration and command lines must not depend on the user's locale.
         Locale.setDefault(Locale.ROOT);
         System.exit(commandLine().execute(arguments));
     }

@@ -1,4 +1,2 @@
-/**
- * The front door: runs a whole exchange on one machine.
- */
+/** The launcher: runs a complete exchange on one machine. */
 package io.lockstep.deploy;

@@ -17,9 +17,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Copies the data of the running nodes into a folder.
- */
+/** The {@code backup} command: copies the running nodes' data into a directory. */
 @Command(
     name = "backup",
     mixinStandardHelpOptions = true,

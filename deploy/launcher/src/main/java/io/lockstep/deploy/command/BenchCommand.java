@@ -25,9 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * Measures a part beside what it is compared with. Further arguments are those of the program that does it.
- */
+/** The {@code bench} command: starts the named benchmark and passes it the remaining arguments. */
 @Command(
     name = "bench",
     description = "Measure the core beside exchange-core, three nodes beside a cluster that only echoes, the " +
@@ -68,7 +66,7 @@ public final class BenchCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        // Help is asked of this command only when nothing is named: bench core has its own.
+        // After a benchmark's name, --help is passed on to that benchmark.
         if (null == what && arguments.stream().anyMatch(List.of("-h", "--help")::contains))
         {
             spec.commandLine().usage(spec.commandLine().getOut());
@@ -113,7 +111,7 @@ public final class BenchCommand implements Callable<Integer>
         return runOnOwn(sources, GATEWAY, NODES_AND_GATEWAY, (parts) -> parts.gatewayBenchCommand(arguments));
     }
 
-    /** Never on the running exchange, whose users it would disturb. */
+    /** Always starts a temporary exchange, because the flood would disturb the users of a running one. */
     private int isolation(final SourceTree sources)
     {
         if (arguments.stream().anyMatch(List.of("-h", "--help")::contains))

@@ -43,7 +43,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Fills an exchange of its own with open orders, and checks that the gateway answers before and after restarts. */
+/** Fills a temporary exchange with open orders, and checks that the gateway responds before and after restarts. */
 @Command(
     name = "bench capacity",
     mixinStandardHelpOptions = true,
@@ -133,7 +133,7 @@ final class CapacityBench implements Callable<Integer>
         final Path modelFile = instance.data(Instance.GATEWAY).resolve("read-model");
         final long filledMs = System.currentTimeMillis();
         final BooleanSupplier isSaved = () -> modelFile.toFile().lastModified() > filledMs;
-        // The pause between two saves grows with the model. A crash does not wait for it either.
+        // The interval between saves grows with the model, so kill after a timeout even if none has happened.
         trade("before the kill", () -> isSaved.getAsBoolean() || System.currentTimeMillis() - filledMs > SAVE_WAIT_MS);
         say("model file: %,d MB, saved %s the last order of the fill", modelFile.toFile().length() >> 20,
             isSaved.getAsBoolean() ? "after" : "before");
@@ -151,7 +151,7 @@ final class CapacityBench implements Callable<Integer>
         return true;
     }
 
-    /** Returns the last event. */
+    /** Returns the eventSeq of the last event. */
     private long fill()
     {
         try (BlockingClient client = new BlockingClient(instance, "gateway"))
@@ -200,7 +200,10 @@ final class CapacityBench implements Callable<Integer>
         trade("after that start", () -> true);
     }
 
-    /** The gateway chooses it, and reads a few events rather than a snapshot. */
+    /**
+     * Reads from the gateway's log how it rebuilt its read model: with few events it replays them and skips the
+     * snapshot.
+     */
     private String modelSource()
     {
         try (Stream<String> lines = Files.lines(instance.log(Instance.GATEWAY)))
@@ -245,7 +248,7 @@ final class CapacityBench implements Callable<Integer>
             metric("jvm_memory_max_bytes{area=\"heap\"}") / (1 << 20));
     }
 
-    /** 0 when the gateway does not answer. */
+    /** Returns 0 if the gateway does not respond. */
     private double metric(final String series)
     {
         return StatusPage.get(instance.settings().ports().gateway(), "/metrics").body().lines()

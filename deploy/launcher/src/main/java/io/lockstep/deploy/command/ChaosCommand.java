@@ -33,9 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * Has parts of an exchange fail, and counts what was lost.
- */
+/** The {@code chaos} command: injects faults into a temporary exchange and checks for lost or duplicated data. */
 @Command(
     name = "chaos",
     mixinStandardHelpOptions = true,
@@ -43,11 +41,11 @@ import picocli.CommandLine.Spec;
 public final class ChaosCommand implements Runnable
 {
     private static final int ROUNDS = 10;
-    /** How often everything is compared in a long run. */
+    /** Number of full comparisons of the stores with the events in a long run. */
     private static final int CHECKS = 3;
-    /** Given by the command to itself. */
+    /** Internal option, added when the command re-executes itself in private Linux namespaces. */
     private static final String ISOLATED = "--isolated";
-    /** The same: cut the power of nodes that do not care. */
+    /** Internal option for the control run: power cuts on nodes without fsync, which are expected to lose data. */
     private static final String CONTROL = "--control";
     private static final int CONTROLS = 20;
 
@@ -183,7 +181,7 @@ public final class ChaosCommand implements Runnable
             Isolation.endWithCaller();
             if (mark.exists())
             {
-                // That run was killed. Its processes ended with it, and nobody will look at its files.
+                // A previous run was killed. Its processes died with it, so its files can be deleted.
                 InstanceLock.whileHeld(instance, () -> deleted(instance.dir()));
             }
         }

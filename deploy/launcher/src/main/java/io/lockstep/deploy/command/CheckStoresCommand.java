@@ -11,9 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Runs the bridge's checks of Kafka and the CQL store; its exit code is theirs.
- */
+/** The {@code check-stores} command: runs the bridge's Kafka and CQL checks and returns their exit code. */
 @Command(
     name = "check-stores",
     mixinStandardHelpOptions = true,

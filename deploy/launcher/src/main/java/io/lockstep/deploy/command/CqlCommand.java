@@ -20,9 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Runs one CQL statement.
- */
+/** The {@code cql} command: executes one statement and prints the rows. */
 @Command(
     name = "cql",
     mixinStandardHelpOptions = true,

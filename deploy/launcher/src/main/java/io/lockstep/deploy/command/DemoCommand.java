@@ -23,9 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Shows the whole product at work, and checks every line of it.
- */
+/** The {@code demo} command: runs a scripted tour of a temporary exchange and asserts every result. */
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
@@ -110,7 +108,7 @@ public final class DemoCommand implements Callable<Integer>
             throw new CommandFailure(instance.dir() + " holds an exchange already, and the demo starts from an " +
                 "empty one; delete it with: " + instance.command("down --purge"));
         }
-        // Left there by an earlier demo that failed.
+        // Remove the leftovers of a failed demo.
         exchange.down();
         DirectoryTree.delete(instance.data("").getParent());
         DirectoryTree.delete(instance.principalsFile().getParent());

@@ -14,9 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Stops everything. A process that does not end within its time is killed, and that is said.
- */
+/** The {@code down} command: stops all processes. One that exceeds its shutdown timeout is killed and reported. */
 @Command(
     name = "down",
     mixinStandardHelpOptions = true,

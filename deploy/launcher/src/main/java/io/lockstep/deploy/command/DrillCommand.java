@@ -22,9 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Restores a backup to see that it can be restored.
- */
+/** The {@code drill} command: proves that a backup is restorable by starting a temporary exchange from it. */
 @Command(
     name = "drill",
     mixinStandardHelpOptions = true,
@@ -34,7 +32,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Exit codes: 0 the exchange trades, 1 it does not, 2 wrong usage."})
 public final class DrillCommand implements Callable<Integer>
 {
-    /** What every node's data folder has. */
+    /** Subdirectories of every node's data directory. */
     private static final List<String> PARTS = List.of("archive", "cluster");
 
     @Parameters(paramLabel = "FOLDER", description = "Made by backup.")

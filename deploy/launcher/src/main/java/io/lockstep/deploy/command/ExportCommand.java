@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Writes records of days into files; its exit code is that of the program that does it.
+ * The {@code export} command: runs the bridge's export tool, which writes a file per day, and returns its exit code.
  */
 @Command(
     name = "export",

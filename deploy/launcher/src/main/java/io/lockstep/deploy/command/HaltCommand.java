@@ -12,9 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Halts all trading. Speaks with the nodes, so that it also works without a gateway.
- */
+/** The {@code halt} command: halts all trading. It connects to the cluster directly, so it works without a gateway. */
 @Command(
     name = "halt",
     mixinStandardHelpOptions = true,

@@ -30,7 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Measures the processor time of a running exchange, which any release may have started. */
+/** Measures the CPU time of a running exchange, idle and under load. The exchange may be of any release. */
 @Command(
     name = "bench idle",
     mixinStandardHelpOptions = true,
@@ -41,7 +41,7 @@ import java.util.concurrent.TimeUnit;
 final class IdleBench implements Callable<Integer>
 {
     private static final int WARM_UP_S = 10;
-    /** The load client ends within this time of its last order. */
+    /** The load client exits within this many seconds of its last order. */
     private static final int EXIT_S = 2;
     private static final int MIN_DURATION_S = 5;
     private static final int MAX_DURATION_S = 3_600;
@@ -62,7 +62,7 @@ final class IdleBench implements Callable<Integer>
     private final Progress progress = new Progress(System.err);
     private final Map<String, ProcessHandle> processes = new LinkedHashMap<>();
 
-    /** Processor time by process. */
+    /** Cumulative CPU time of each process at one instant. */
     private record Sample(long timeNs, Map<String, Long> usedNs)
     {
         double percentSince(final Sample earlier, final String name)
@@ -129,7 +129,7 @@ final class IdleBench implements Callable<Integer>
         return new Sample(System.nanoTime(), usedNs);
     }
 
-    /** The load client's start takes an unknown time, so the samples are counted back from its end. */
+    /** The load client's start-up time is unknown, so the measured window is counted back from its exit. */
     private List<Sample> sampleUnderLoad(final TextTable latencies) throws IOException
     {
         final List<Sample> samples = new CopyOnWriteArrayList<>();
@@ -143,7 +143,7 @@ final class IdleBench implements Callable<Integer>
         {
             timer.shutdownNow();
         }
-        // Fails if a process has ended, which has also stopped the samples.
+        // Throws if a process has exited, in which case the timer has stopped sampling too.
         sample();
         final List<Sample> taken = List.copyOf(samples);
         return taken.subList(taken.size() - durationS - EXIT_S - 1, taken.size() - EXIT_S);

@@ -5,9 +5,7 @@ import io.lockstep.deploy.parts.SourceTree;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/**
- * The option that every command has: which instance it is about.
- */
+/** Picocli mixin for {@code --dir}, which selects the instance that a command acts on. */
 final class InstanceOption
 {
     @Option(names = "--dir", paramLabel = "DIR",

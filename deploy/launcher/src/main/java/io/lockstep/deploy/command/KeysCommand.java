@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Says where the keys are, and makes them. Does not print them: a terminal's history is no place for secrets.
+ * The {@code keys} command: lists or creates the key files. It never prints secrets, which would stay in the terminal.
  */
 @Command(
     name = "keys",

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Unmatched;
 
 /**
- * Runs the load client against an instance, with its endpoints and keys; every other option is the load client's.
+ * The {@code load} command: runs the load client with an instance's endpoints and keys, and passes on other options.
  */
 @Command(
     name = "load",

@@ -21,9 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints the end of the logs, and what is added to them.
- */
+/** The {@code logs} command: prints the last lines of process logs, and optionally follows them. */
 @Command(
     name = "logs",
     mixinStandardHelpOptions = true,
@@ -90,7 +88,7 @@ public final class LogsCommand implements Callable<Integer>
         return 1 == names.size() ? "" : String.format("%-9s | ", name);
     }
 
-    /** Prints whole lines only; returns the offset up to which they were printed. */
+    /** Prints complete lines only, and returns the offset after the last one. */
     private static long printFrom(final Path log, final long offset, final String prefix, final PrintWriter out)
         throws IOException
     {

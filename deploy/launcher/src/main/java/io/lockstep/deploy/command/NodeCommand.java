@@ -14,9 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Kills and starts single nodes, to see what the others do.
- */
+/** The {@code node} command: kills or starts one cluster node, to exercise failover. */
 @Command(
     name = "node",
     mixinStandardHelpOptions = true,

@@ -21,17 +21,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * An exchange that a command starts for itself, and deletes unless it fails. Used from one thread.
+ * An exchange that lives for one command. It is deleted on success, and kept for diagnosis on failure. Not thread-safe.
  */
 final class OwnExchange
 {
     private final SourceTree sources;
     private final Instance instance;
 
-    /**
-     * @param sources  that were built.
-     * @param instance that must not exist yet. Whatever else is in its folder is deleted.
-     */
+    /** @param instance must not exist yet. Any other files in its directory are deleted. */
     OwnExchange(final SourceTree sources, final Instance instance)
     {
         if (instance.exists())
@@ -43,12 +40,7 @@ final class OwnExchange
         this.instance = instance;
     }
 
-    /**
-     * Refuse a folder that was named for such an exchange. It is deleted at the end, with all that is in it.
-     *
-     * @param spec of the command, for the message.
-     * @param dir  that must be new or empty.
-     */
+    /** Rejects a {@code --dir} that is not empty, because the directory is deleted recursively at the end. */
     static void requireEmpty(final CommandSpec spec, final Path dir)
     {
         final String[] files = dir.toFile().list();
@@ -59,18 +51,18 @@ final class OwnExchange
         }
     }
 
-    /** @return file with what the processes' start and stop have to say. */
+    /** The file that receives progress messages on the start and stop of processes. */
     Path log()
     {
         return instance.log("exchange");
     }
 
     /**
-     * Set it up, use it and stop it. Its folder stays when the action fails, but not when it is interrupted.
+     * Sets up the exchange, runs the action and stops the exchange. The directory is kept if the action fails, and
+     * deleted on success or interrupt.
      *
-     * @param settings of the exchange.
-     * @param action   that starts what it needs, and says whether all went well.
-     * @return what the action said.
+     * @param action starts the processes that it needs, and returns true on success.
+     * @return the action's result.
      */
     boolean use(final InstanceSettings settings, final Predicate<LocalExchange> action)
     {
@@ -114,7 +106,7 @@ final class OwnExchange
         return isWell;
     }
 
-    /** Kills, because nobody will read what a clean end would write. */
+    /** Uses SIGKILL: the data is about to be deleted, so a clean shutdown gains nothing. */
     private void discard(final LocalExchange exchange)
     {
         exchange.supervisor().abort();
@@ -126,14 +118,16 @@ final class OwnExchange
         delete();
     }
 
-    /** What has no settings any more is a folder that was being deleted, see {@link #deleteRemains}. */
+    /** Deletes the settings first, so that {@link #deleteRemains} cleans up after a partial deletion. */
     private void delete()
     {
         instance.forget();
         DirectoryTree.delete(instance.dir());
     }
 
-    /** An earlier command may have been killed while it deleted the folder. A new exchange must not read old data. */
+    /**
+     * An earlier command may have been killed while deleting the directory. A new exchange must not read stale data.
+     */
     private void deleteRemains()
     {
         try (var files = Files.list(instance.dir()))

@@ -5,9 +5,7 @@ import io.lockstep.deploy.instance.Ports;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/**
- * Where the processes listen. All on 127.0.0.1.
- */
+/** Picocli mixin for the options that choose listening ports, all on 127.0.0.1. */
 final class PortOptions
 {
     static final class Choice
@@ -43,9 +41,7 @@ final class PortOptions
         description = "Base port of node 0; the others follow 100 apart. Default: 20000")
     private Integer nodes;
 
-    /**
-     * @return true if any particular port was asked for; free ones can be those that an instance already has.
-     */
+    /** Whether an option names a specific port. {@code --free-ports} does not: the current ports may satisfy it. */
     boolean given()
     {
         final boolean first = null != choice && null != choice.from;
@@ -53,18 +49,12 @@ final class PortOptions
             null != nodes;
     }
 
-    /**
-     * @return true if any ports will do that are free.
-     */
     boolean free()
     {
         return null != choice && choice.free;
     }
 
-    /**
-     * @param usual ports of what no option names.
-     * @return all ports.
-     */
+    /** @param usual supplies the ports that no option overrides. */
     PortLayout layout(final PortLayout usual)
     {
         final PortLayout base = base(usual);

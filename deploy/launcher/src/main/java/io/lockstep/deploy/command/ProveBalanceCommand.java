@@ -5,9 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Writes a customer's part of a proof of liabilities.
- */
+/** The {@code prove-balance} command: writes one customer's inclusion proof for a proof of liabilities. */
 @Command(
     name = "prove-balance",
     mixinStandardHelpOptions = true,

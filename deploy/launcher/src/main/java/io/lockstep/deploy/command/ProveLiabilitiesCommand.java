@@ -5,9 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Sums up what the exchange owes.
- */
+/** The {@code prove-liabilities} command: builds the Merkle sum tree of all customer balances. */
 @Command(
     name = "prove-liabilities",
     mixinStandardHelpOptions = true,

@@ -11,8 +11,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
 /**
- * Runs a file of another engine's commands through the core; its arguments and exit code are those of the program that
- * does it.
+ * The {@code replay} command: runs another engine's command file through the core, in a child JVM that parses the
+ * arguments and sets the exit code.
  */
 @Command(
     name = "replay",

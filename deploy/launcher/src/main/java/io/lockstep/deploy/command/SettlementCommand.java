@@ -18,9 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * What an operator can do about the two stores.
- */
+/** The {@code settlement} command: pauses, resumes, resets or rebuilds the bridge's Kafka and CQL sinks. */
 @Command(
     name = "settlement",
     mixinStandardHelpOptions = true,
@@ -33,12 +31,10 @@ public final class SettlementCommand implements Runnable
     private static final long PAUSED_WITHIN_MS = TimeUnit.SECONDS.toMillis(60);
     private static final long CONNECTED_WITHIN_MS = TimeUnit.SECONDS.toMillis(30);
 
-    /** The stores, as the bridge names them. */
+    /** The bridge's sinks. */
     enum Store
     {
-        /** The topics. */
         KAFKA,
-        /** The tables. */
         CQL;
 
         private String word()
@@ -47,7 +43,7 @@ public final class SettlementCommand implements Runnable
         }
     }
 
-    /** For what cannot be taken back. */
+    /** Picocli mixin for {@code --yes}, which skips the prompt before an irreversible operation. */
     static final class Confirmation
     {
         @Option(names = "--yes", description = "Do not ask.")
@@ -207,7 +203,7 @@ public final class SettlementCommand implements Runnable
         final boolean isDone = orders.isDone(sink, order);
         if (isDone)
         {
-            // The bridge connects to the store anew. Until then its status is that from before the order.
+            // Until the bridge has reconnected to the store, its status still shows the state before the request.
             Await.until(CONNECTED_WITHIN_MS, () -> note(instance, sink).startsWith("RUNNING"));
         }
         return exitCode(isDone, report(instance, sink, isDone));
@@ -223,7 +219,7 @@ public final class SettlementCommand implements Runnable
         return note;
     }
 
-    /** Of an order that the store may refuse, or after which it halts again at once. */
+    /** A request fails if the sink has halted: the store may reject it, or the original cause may persist. */
     static int exitCode(final boolean done, final String note)
     {
         return done && !note.startsWith("HALTED") ? 0 : 1;

@@ -11,14 +11,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A command whose work a program of the settlement bridge does.
- */
+/** Base class of commands that run one of the settlement bridge's tools in a child JVM. */
 abstract class SettlementTool implements Callable<Integer>
 {
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
 
-    /** The bridge's own, which names the nodes and the key. */
+    /** Path of the bridge's properties file, which names the nodes and the cluster key. */
     static String configuration(final Instance instance)
     {
         final Path file = instance.config("bridge.properties");

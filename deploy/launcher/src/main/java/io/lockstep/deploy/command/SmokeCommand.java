@@ -21,9 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * The checks after a deployment, on an exchange that runs.
- */
+/** The {@code smoke} command: post-deployment checks of a running exchange. */
 @Command(
     name = "smoke",
     mixinStandardHelpOptions = true,
@@ -34,7 +32,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Exit codes: 0 all checks passed, 1 one failed, 2 wrong usage."})
 public final class SmokeCommand implements Callable<Integer>
 {
-    /** Who waits here has just started the exchange, and wants to know what is missing. */
+    /** Shorter than the default: after a deployment the operator wants a prompt failure report. */
     private static final long PATIENCE_MS = TimeUnit.MINUTES.toMillis(2);
 
     @Mixin
@@ -43,7 +41,7 @@ public final class SmokeCommand implements Callable<Integer>
     @ArgGroup(exclusive = false, heading = "An exchange on several machines, seen from the gateway's:%n")
     private Elsewhere elsewhere;
 
-    /** Where the processes are, when they belong to no instance on this machine. */
+    /** Endpoints of an exchange that is not a local instance. */
     private static final class Elsewhere
     {
         @Option(names = "--gateway", required = true, paramLabel = "URL",

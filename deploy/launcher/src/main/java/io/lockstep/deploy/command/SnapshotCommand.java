@@ -9,9 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Has the nodes take a snapshot now.
- */
+/** The {@code snapshot} command: triggers a snapshot on every node and waits for it. */
 @Command(
     name = "snapshot",
     mixinStandardHelpOptions = true,

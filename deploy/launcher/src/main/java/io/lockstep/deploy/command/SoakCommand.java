@@ -26,9 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * Hours of trading on an exchange of its own.
- */
+/** The {@code soak} command: trades for hours on a temporary exchange, and checks for resource growth and alerts. */
 @Command(
     name = "soak",
     mixinStandardHelpOptions = true,
@@ -40,7 +38,7 @@ import picocli.CommandLine.Spec;
 public final class SoakCommand implements Callable<Integer>
 {
     private static final int MAX_MINUTES = 30 * 24 * 60;
-    /** Short, so that a run of an hour deletes something. */
+    /** Short snapshot interval and retention, so that a one-hour run exercises purging. */
     private static final String UPKEEP = """
         snapshot.interval.minutes=10
         events.keep.minutes=20

@@ -16,9 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Shows every process, and how far each store has come.
- */
+/** The {@code status} command: shows the state of every process and the lag of each store. */
 @Command(
     name = "status",
     mixinStandardHelpOptions = true,

@@ -4,9 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Prints rows under headings, each column as wide as its widest cell. Used from one thread.
- */
+/** Prints a table with each column as wide as its widest cell. Not thread-safe. */
 final class TextTable
 {
     private static final String GAP = "  ";

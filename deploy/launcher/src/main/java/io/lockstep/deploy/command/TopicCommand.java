@@ -15,9 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints records of a Kafka topic.
- */
+/** The {@code topic} command: prints the records of a Kafka topic. */
 @Command(
     name = "topic",
     mixinStandardHelpOptions = true,

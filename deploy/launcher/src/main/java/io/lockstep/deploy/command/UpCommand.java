@@ -22,9 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * Starts what is not running and returns when everything is ready; the processes stay.
- */
+/** The {@code up} command: starts missing processes and waits until they are ready. They outlive the command. */
 @Command(
     name = "up",
     mixinStandardHelpOptions = true,

@@ -5,9 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/**
- * Makes bytes readable: text as text, eight bytes as an unsigned number, SBE with its header. Stateless; any thread.
- */
+/** Formats Kafka keys, headers and values for display: as text, as an unsigned number, or as hex. Stateless. */
 final class ValueText
 {
     private static final int SBE_HEADER_LENGTH = 8;
@@ -16,12 +14,7 @@ final class ValueText
     {
     }
 
-    /**
-     * Key or header.
-     *
-     * @param bytes of it; may be null.
-     * @return its text.
-     */
+    /** Formats a key or header, which may be null. */
     static String of(final byte[] bytes)
     {
         if (null == bytes)
@@ -41,12 +34,7 @@ final class ValueText
         };
     }
 
-    /**
-     * Value of a record.
-     *
-     * @param bytes of it; may be null.
-     * @return its text.
-     */
+    /** Formats a record's value, which may be null. Binary values are assumed to start with an SBE header. */
     static String ofPayload(final byte[] bytes)
     {
         if (null == bytes || isText(bytes) || bytes.length < SBE_HEADER_LENGTH)

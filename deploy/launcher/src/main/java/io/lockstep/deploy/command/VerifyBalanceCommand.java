@@ -5,9 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Checks a customer's part of a proof of liabilities.
- */
+/** The {@code verify-balance} command: checks a customer's inclusion proof for a proof of liabilities. */
 @Command(
     name = "verify-balance",
     mixinStandardHelpOptions = true,

@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Runs the check of cluster, Kafka and database against each other; its exit code is the check's.
+ * The {@code verify} command: runs the verifier on the nodes' events, Kafka and the database, and returns its exit
+ * code.
  */
 @Command(
     name = "verify",

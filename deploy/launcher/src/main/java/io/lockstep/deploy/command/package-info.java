@@ -1,4 +1,2 @@
-/**
- * The commands of the command line. Arrow: command → parts, demo → instance, process.
- */
+/** The picocli commands. Dependencies point one way: command → parts, demo → instance, process. */
 package io.lockstep.deploy.command;

@@ -8,8 +8,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Makes the secrets of a new instance: who may speak to the cluster, and the first keys of the gateway. Existing
- * files are left alone, since nodes and gateway go by them. Used from one thread.
+ * Generates an instance's secrets: cluster principals, the gateway's initial API keys and store passwords. Existing
+ * files are kept, because nodes and gateway may already use them. Not thread-safe.
  */
 public final class Credentials
 {
@@ -30,11 +30,6 @@ public final class Credentials
 
     private final SecureRandom random = new SecureRandom();
 
-    /**
-     * Write what is missing.
-     *
-     * @param instance whose files these are.
-     */
     public void createMissing(final Instance instance)
     {
         createPrincipals(instance);
@@ -75,7 +70,7 @@ public final class Credentials
             lines.add(prefix + ".secret=" + secret);
             replace(instance.clusterKeyFile(principal.id()), principal.id() + ":" + secret + "\n");
         }
-        // Last, because its presence says that all of them are there.
+        // Written last: its presence marks the set of keys as complete.
         SecretFile.create(instance.principalsFile(), String.join("\n", lines) + "\n");
     }
 
@@ -104,7 +99,7 @@ public final class Credentials
         SecretFile.create(file, text);
     }
 
-    /** Letters and digits only: a key stands in property names and headers. */
+    /** Hex is safe in property names and HTTP headers, where API keys appear. */
     private String hex(final int lengthBytes)
     {
         final StringBuilder text = new StringBuilder();

@@ -11,18 +11,14 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
 
-/**
- * Copies and deletes folders with all that is in them. Links are never followed. Stateless; any thread.
- */
+/** Copies and deletes directories recursively, without following symbolic links. Stateless. */
 public final class DirectoryTree
 {
     private DirectoryTree()
     {
     }
 
-    /**
-     * @param root to delete; may be a file or missing.
-     */
+    /** @param root may also be a regular file, or missing. */
     public static void delete(final Path root)
     {
         if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS))
@@ -41,7 +37,7 @@ public final class DirectoryTree
                     return FileVisitResult.CONTINUE;
                 }
 
-                /** Somebody else deletes the same, such as a command that ends while it is interrupted. */
+                /** Tolerates concurrent deletion, as by a command that finishes while its shutdown hook runs. */
                 @Override
                 public FileVisitResult visitFileFailed(final Path file, final IOException failure) throws IOException
                 {
@@ -71,10 +67,7 @@ public final class DirectoryTree
         }
     }
 
-    /**
-     * @param from folder to copy.
-     * @param to   folder that does not exist yet.
-     */
+    /** @param to must not exist yet. */
     public static void copy(final Path from, final Path to)
     {
         try (Stream<Path> files = Files.walk(from))

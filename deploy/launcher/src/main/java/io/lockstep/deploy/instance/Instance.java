@@ -16,31 +16,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 
-/**
- * One installation of all processes in one folder: where each file is. Knows paths and names, starts nothing.
- * Immutable.
- */
+/** The directory layout and process names of one local installation. It starts no processes. Immutable. */
 public final class Instance
 {
-    /** Name of the CQL store's process. */
+    /** Process name of the CQL store. */
     public static final String CASSANDRA = "cassandra";
-    /** Name of the Kafka broker's process. */
     public static final String KAFKA = "kafka";
-    /** Names of the processes that store what the bridge brings, the slowest to start first. */
+    /** Process names of the stores that the bridge writes to, slowest to start first. */
     public static final List<String> STORES = List.of(CASSANDRA, KAFKA);
-    /** Name of the settlement bridge's process. */
     public static final String BRIDGE = "bridge";
-    /** Name of the gateway's process. */
     public static final String GATEWAY = "gateway";
 
-    /** Name of the process that trades, so that the markets live. */
+    /** Process name of the market simulator. */
     public static final String MARKET = "market";
 
-    /** Name of a node's process, before its id. */
+    /** Prefix of a node's process name; the node id follows. */
     public static final String NODE = "node";
 
     private static final String MARKER = "instance.properties";
-    /** All that commands and processes make in the folder. */
+    /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "settings", "shm", "tmp",
         "unfinished");
@@ -48,9 +42,7 @@ public final class Instance
     private final Path dir;
     private final String dirOption;
 
-    /**
-     * @param dir in which the instance lives; need not exist.
-     */
+    /** @param dir need not exist. */
     public Instance(final Path dir)
     {
         this.dir = dir.toAbsolutePath().normalize();
@@ -63,71 +55,48 @@ public final class Instance
         this.dirOption = dirOption;
     }
 
-    /**
-     * @param dir that commands use when they are told none.
-     * @return the instance in it.
-     */
+    /** An instance in the default directory, whose printed commands omit {@code --dir}. */
     public static Instance inDefaultDir(final Path dir)
     {
         return new Instance(new Instance(dir), "");
     }
 
-    /**
-     * @param node id.
-     * @return name of that node's process.
-     */
+    /** The process name of a node. */
     public static String node(final int node)
     {
         return NODE + node;
     }
 
-    /**
-     * @param name of a node's process.
-     * @return the node's id.
-     */
+    /** The inverse of {@link #node(int)}. */
     public static int nodeId(final String name)
     {
         return Integer.parseInt(name.substring(NODE.length()));
     }
 
-    /**
-     * @return the folder.
-     */
     public Path dir()
     {
         return dir;
     }
 
-    /**
-     * @param command of the launcher, with its arguments.
-     * @return the line that runs it for this instance, ready to be pasted into a shell.
-     */
+    /** A shell command line that runs the given launcher command, with its arguments, on this instance. */
     public String command(final String command)
     {
         return FrontScript.command() + " " + command + dirOption;
     }
 
-    /**
-     * @return true if an instance was ever set up in the folder.
-     */
+    /** Whether an instance has been set up in the directory. */
     public boolean exists()
     {
         return Files.exists(dir.resolve(MARKER));
     }
 
-    /**
-     * @return true once a process has stored something, which then depends on the settings.
-     */
+    /** Whether a process has stored data, after which some settings can no longer change. */
     public boolean hasData()
     {
         return Files.exists(dir.resolve("data"));
     }
 
-    /**
-     * Names of all processes, in the order in which they are started.
-     *
-     * @return the names.
-     */
+    /** All process names, in start order. */
     public List<String> processNames()
     {
         final List<String> names = new ArrayList<>(settings().stores().processes());
@@ -145,8 +114,9 @@ public final class Instance
     }
 
     /**
-     * @return what was decided when the instance was set up.
-     * @throws CommandFailure if it never was.
+     * Reads the settings saved at set-up.
+     *
+     * @throws CommandFailure if the instance was never set up, or the file is corrupt.
      */
     public InstanceSettings settings()
     {
@@ -172,11 +142,6 @@ public final class Instance
         }
     }
 
-    /**
-     * Keep the decisions.
-     *
-     * @param settings to keep.
-     */
     public void save(final InstanceSettings settings)
     {
         final Properties properties = new Properties();
@@ -195,18 +160,16 @@ public final class Instance
         }
     }
 
-    /**
-     * Forget the decisions: the next start sets the instance up afresh.
-     */
+    /** Deletes the saved settings, so that the next start sets the instance up again. */
     public void forget()
     {
         DirectoryTree.delete(dir.resolve(MARKER));
     }
 
     /**
-     * Delete its data, keys, logs and settings. The folder goes too, unless it holds files of somebody else.
+     * Deletes data, keys, logs and settings, and then the directory unless it holds unrelated files.
      *
-     * @return whether the folder is gone.
+     * @return whether the directory is gone.
      */
     public boolean delete()
     {
@@ -219,131 +182,100 @@ public final class Instance
         return !Files.exists(dir);
     }
 
-    /**
-     * @return folder of the pid files.
-     */
+    /** The directory of the pid files. */
     public Path pids()
     {
         return dir.resolve("pids");
     }
 
-    /**
-     * @return file that a command locks while it starts or stops processes.
-     */
+    /** The file that a command locks while it starts or stops processes. */
     public Path lockFile()
     {
         return dir.resolve("lock");
     }
 
-    /**
-     * @return folder for the temporary files of all processes.
-     */
+    /** The {@code java.io.tmpdir} of all processes. */
     public Path tmp()
     {
         return dir.resolve("tmp");
     }
 
-    /**
-     * @return folder of the jars that its processes run from.
-     */
+    /** A directory of jar copies, which is deleted when the instance stops. */
     public Path lib()
     {
         return dir.resolve("lib");
     }
 
-    /**
-     * @param process name.
-     * @return folder of that process's data.
-     */
     public Path data(final String process)
     {
         return dir.resolve("data").resolve(process);
     }
 
-    /**
-     * @param process name.
-     * @return its log.
-     */
     public Path log(final String process)
     {
         return dir.resolve("logs").resolve(process + ".log");
     }
 
-    /**
-     * @param file name.
-     * @return that file in the folder of rendered configuration.
-     */
+    /** A file in the directory of rendered configuration. */
     public Path config(final String file)
     {
         return dir.resolve("config").resolve(file);
     }
 
     /**
-     * @param kind of process: {@link #NODE} for all nodes, else the process's name.
-     * @return file with lines of the user's own, which follow those that every start writes. Need not exist.
+     * The user's optional overrides, which are appended to the rendered properties at every start.
+     *
+     * @param kind {@link #NODE} for all nodes, otherwise the process name.
      */
     public Path ownSettings(final String kind)
     {
         return dir.resolve("settings").resolve(kind + ".properties");
     }
 
-    /**
-     * @return who may speak to the cluster: what the nodes check against.
-     */
+    /** The principals against which the nodes authenticate cluster sessions. */
     public Path principalsFile()
     {
         return dir.resolve("keys").resolve("principals.properties");
     }
 
-    /**
-     * @param principal id.
-     * @return the key with which that principal logs on to the cluster.
-     */
+    /** The key with which a principal authenticates to the cluster. */
     public Path clusterKeyFile(final String principal)
     {
         return dir.resolve("keys").resolve(principal + ".key");
     }
 
-    /**
-     * @return the API keys that the gateway knows; the gateway adds to it.
-     */
+    /** The gateway's API key store. The gateway appends to it. */
     public Path apiKeysFile()
     {
         return dir.resolve("keys").resolve("api-keys.properties");
     }
 
     /**
-     * @param permission of the key: ADMIN or CASHIER.
-     * @return the API key and its secret, for the person who may use it.
+     * The operator's copy of an initial API key and its secret.
+     *
+     * @param permission ADMIN or CASHIER.
      */
     public Path apiKeyFile(final String permission)
     {
         return dir.resolve("keys").resolve("api-" + permission.toLowerCase(Locale.ROOT) + ".key");
     }
 
-    /**
-     * @return folder of the keys of those whom the market has given money.
-     */
+    /** The directory of API keys for the accounts that the market simulator funds. */
     public Path traderKeys()
     {
         return dir.resolve("keys").resolve("traders");
     }
 
     /**
-     * Media driver folder of a process: in shared memory, named from this instance's folder so that instances don't
-     * meet.
-     *
-     * @param process name.
-     * @return the folder.
+     * A process's Aeron media driver directory in shared memory. Its name contains a hash of the instance directory, so
+     * that instances do not collide.
      */
     public Path aeronDir(final String process)
     {
         return sharedMemory().resolve(sharedPrefix() + process);
     }
 
-    /**
-     * Remove every media driver folder of this instance. None of its processes may be running.
-     */
+    /** Deletes all media driver directories of this instance. Call it only when no process is running. */
     public void removeSharedMemory()
     {
         final Path root = sharedMemory();

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 
 /**
- * Held by a command while it starts or stops processes of an instance, so that two commands don't do so at once. The
- * operating system lets go of it however the command ends.
+ * A file lock that keeps two commands from starting or stopping an instance's processes concurrently. The operating
+ * system releases it however the command exits.
  */
 public final class InstanceLock
 {
@@ -21,13 +21,9 @@ public final class InstanceLock
     }
 
     /**
-     * Do something while holding the lock.
+     * Runs the action while holding the lock.
      *
-     * @param instance to lock.
-     * @param action   to do.
-     * @param <T>      type of its result.
-     * @return its result.
-     * @throws CommandFailure at once if another command holds the lock.
+     * @throws CommandFailure immediately if another command holds the lock.
      */
     public static <T> T whileHeld(final Instance instance, final Supplier<T> action)
     {

@@ -10,14 +10,13 @@ import java.util.OptionalLong;
 import java.util.Properties;
 
 /**
- * What is decided when an instance is set up, and holds for all its starts. Immutable.
+ * Settings that are chosen at set-up and persist across restarts. Immutable.
  *
- * @param ports          of all processes.
- * @param profile        of the nodes: what they promise when the power fails.
- * @param chainId        from which the hash chain of this exchange starts, 63 bits.
- * @param kafkaClusterId of the broker's storage.
- * @param marketSeed     from which the market's trading follows; empty for an exchange without one.
- * @param stores         how many servers each store has.
+ * @param profile the nodes' durability on power loss.
+ * @param chainId 63-bit seed of the event hash chain.
+ * @param kafkaClusterId with which the brokers' storage is formatted.
+ * @param marketSeed random seed of the market simulator; empty if there is no simulator.
+ * @param stores number of servers per store.
  */
 public record InstanceSettings(
     PortLayout ports, Profile profile, long chainId, String kafkaClusterId, OptionalLong marketSeed,
@@ -26,12 +25,12 @@ public record InstanceSettings(
     private static final String MARKET_SEED = "market.seed";
     private static final int MAX_PORT = 65_535;
 
-    /** When the nodes force what they recorded to the disk. */
+    /** The nodes' fsync policy. */
     public enum Profile
     {
-        /** Before it is acknowledged: survives a power cut of all nodes. */
+        /** Fsync before acknowledging: survives a power cut of all nodes. */
         DURABLE("durable"),
-        /** When the operating system likes: survives the death of processes, not a power cut of all nodes. */
+        /** No fsync: survives process crashes, but not a power cut of all nodes. */
         FAST("fast");
 
         private final String word;
@@ -48,13 +47,7 @@ public record InstanceSettings(
         }
     }
 
-    /**
-     * Settings of a new instance.
-     *
-     * @param ports   of all processes.
-     * @param profile of the nodes.
-     * @return settings with new random ids.
-     */
+    /** Settings for a new instance, with a random chain id and Kafka cluster id. */
     public static InstanceSettings create(final PortLayout ports, final Profile profile)
     {
         final SecureRandom random = new SecureRandom();
@@ -63,17 +56,13 @@ public record InstanceSettings(
         {
             random.nextBytes(clusterId);
         }
-        // Kafka's tool would read a leading dash as an option.
+        // Kafka's storage tool would parse a leading dash as an option.
         while (encode(clusterId).startsWith("-"));
         final long chainId = Math.max(1, random.nextLong() & Long.MAX_VALUE);
         return new InstanceSettings(ports, profile, chainId, encode(clusterId), OptionalLong.empty(),
             StoreLayout.SINGLE);
     }
 
-    /**
-     * @param seed of the market.
-     * @return the same with a market.
-     */
     public InstanceSettings withMarket(final long seed)
     {
         return new InstanceSettings(ports, profile, chainId, kafkaClusterId, OptionalLong.of(seed), stores);
@@ -84,9 +73,7 @@ public record InstanceSettings(
         return new InstanceSettings(ports, profile, chainId, kafkaClusterId, marketSeed, layout);
     }
 
-    /**
-     * @throws CommandFailure if a port is out of range, or if two processes have the same one.
-     */
+    /** @throws CommandFailure if a port is out of range or assigned to two processes. */
     public void requireUsablePorts()
     {
         final Map<Integer, String> owners = new HashMap<>();

@@ -7,29 +7,29 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * Every port of an instance, all on 127.0.0.1 unless its nodes have a subnet. A node has a base port; from it count
- * {@link #ARCHIVE_OFFSET} and its siblings. Immutable.
+ * All ports of an instance, on 127.0.0.1 unless the nodes have a subnet. A node's ports are offsets from its base port,
+ * such as {@link #ARCHIVE_OFFSET}. Immutable.
  *
- * @param gateway         HTTP of the gateway.
- * @param bridge          HTTP of the settlement bridge.
- * @param kafka           for Kafka clients.
- * @param kafkaController for the broker itself.
- * @param cql             for CQL clients.
- * @param cqlStorage      for Cassandra itself.
- * @param nodes           base port of each node, by node id.
- * @param subnet          of nodes that have an address each, as in {@code 10.0.0.}; empty for 127.0.0.1.
+ * @param gateway the gateway's HTTP port.
+ * @param bridge the settlement bridge's HTTP port.
+ * @param kafka Kafka's client port.
+ * @param kafkaController Kafka's KRaft controller port.
+ * @param cql Cassandra's client port.
+ * @param cqlStorage Cassandra's internode port.
+ * @param nodes base port of each node, by node id.
+ * @param subnet address prefix such as {@code 10.0.0.} if each node has its own address; empty for 127.0.0.1.
  */
 public record PortLayout(
     int gateway, int bridge, int kafka, int kafkaController, int cql, int cqlStorage, List<Integer> nodes,
     String subnet)
 {
-    /** Archive control of a node, from its base port. */
+    /** Offset of the archive control port from a node's base port. */
     public static final int ARCHIVE_OFFSET = 1;
-    /** Cluster ingress of a node, from its base port. */
+    /** Offset of the cluster ingress port from a node's base port. */
     public static final int INGRESS_OFFSET = 2;
-    /** HTTP of a node, from its base port. */
+    /** Offset of the HTTP port from a node's base port. */
     public static final int HTTP_OFFSET = 6;
-    /** How many ports {@link #from(int)} covers. */
+    /** Number of consecutive ports that {@link #from(int)} reserves. */
     public static final int SPAN = 40;
 
     private static final int MARKET_OFFSET = 6;
@@ -37,20 +37,10 @@ public record PortLayout(
     private static final int DEFAULT_NODE_DISTANCE = 100;
     private static final String SUBNET = "subnet";
     private static final String LOOPBACK = "127.0.0.1";
-    /** Of whoever speaks with the nodes of a subnet. */
+    /** Last octet of the clients' address in the nodes' subnet. */
     private static final int CLIENT_ADDRESS = 254;
 
-    /**
-     * All on 127.0.0.1.
-     *
-     * @param gateway         HTTP of the gateway.
-     * @param bridge          HTTP of the settlement bridge.
-     * @param kafka           for Kafka clients.
-     * @param kafkaController for the broker itself.
-     * @param cql             for CQL clients.
-     * @param cqlStorage      for Cassandra itself.
-     * @param nodes           base port of each node, by node id.
-     */
+    /** A layout with all processes on 127.0.0.1. */
     public PortLayout(
         final int gateway, final int bridge, final int kafka, final int kafkaController, final int cql,
         final int cqlStorage, final List<Integer> nodes)
@@ -58,30 +48,18 @@ public record PortLayout(
         this(gateway, bridge, kafka, kafkaController, cql, cqlStorage, nodes, "");
     }
 
-    /**
-     * @return the documented ports.
-     */
     public static PortLayout defaults()
     {
         return new PortLayout(3001, 3011, 9093, 9094, 9042, 7000, nodesFrom(20_000, DEFAULT_NODE_DISTANCE));
     }
 
-    /**
-     * All ports close together.
-     *
-     * @param first of them.
-     * @return a layout within {@link #SPAN} ports.
-     */
+    /** A layout within the {@link #SPAN} ports that start at {@code first}. */
     public static PortLayout from(final int first)
     {
         return new PortLayout(first, first + 1, first + 2, first + 3, first + 4, first + 5, nodesFrom(first + 10, 10));
     }
 
-    /**
-     * @param first    base port of node 0.
-     * @param distance between the base ports.
-     * @return the base ports of all nodes.
-     */
+    /** The base ports of all nodes, starting with {@code first} for node 0. */
     public static List<Integer> nodesFrom(final int first, final int distance)
     {
         final List<Integer> bases = new ArrayList<>();
@@ -92,10 +70,7 @@ public record PortLayout(
         return List.copyOf(bases);
     }
 
-    /**
-     * @param first base port of node 0.
-     * @return this layout with the nodes moved to there, 100 ports apart.
-     */
+    /** A copy in which the nodes' base ports start at {@code first} and are 100 apart. */
     public PortLayout withNodesFrom(final int first)
     {
         return new PortLayout(gateway, bridge, kafka, kafkaController, cql, cqlStorage,
@@ -103,67 +78,50 @@ public record PortLayout(
     }
 
     /**
-     * @param addresses of the nodes without their last number, such as {@code 10.0.0.}
-     * @return this layout with an address for each node: that with 1 for node 0, and so on.
+     * A copy that gives each node its own address: last octet 1 for node 0, and so on.
+     *
+     * @param addresses prefix without the last octet, such as {@code 10.0.0.}
      */
     public PortLayout inSubnet(final String addresses)
     {
         return new PortLayout(gateway, bridge, kafka, kafkaController, cql, cqlStorage, nodes, addresses);
     }
 
-    /**
-     * @param node id.
-     * @return address of that node.
-     */
     public String nodeHost(final int node)
     {
         return subnet.isEmpty() ? LOOPBACK : subnet + (node + 1);
     }
 
-    /**
-     * @return address at which the nodes reach whoever speaks with them.
-     */
+    /** The address at which the nodes reach their clients. */
     public String clientHost()
     {
         return subnet.isEmpty() ? LOOPBACK : subnet + CLIENT_ADDRESS;
     }
 
-    /**
-     * @return HTTP port of the market, which goes by the gateway's.
-     */
+    /** The market simulator's HTTP port, derived from the gateway's. */
     public int market()
     {
         return gateway + MARKET_OFFSET;
     }
 
-    /**
-     * @param node id.
-     * @return HTTP port of that node.
-     */
     public int nodeHttp(final int node)
     {
         return nodes.get(node) + HTTP_OFFSET;
     }
 
-    /**
-     * @return all nodes as host:basePort, in id order.
-     */
+    /** All nodes as {@code host:basePort}, in id order. */
     public String clusterMembers()
     {
         return join(0, false);
     }
 
-    /**
-     * @return all ingress endpoints as id=host:port.
-     */
+    /** All ingress endpoints as {@code id=host:port}. */
     public String clusterIngress()
     {
         return join(INGRESS_OFFSET, true);
     }
 
-    /**
-     * @return all archive control endpoints as host:port, in id order.
-     */
+    /** All archive control endpoints as {@code host:port}, in id order. */
     public String clusterArchives()
     {
         return join(ARCHIVE_OFFSET, false);
@@ -180,11 +138,7 @@ public record PortLayout(
         return text.toString();
     }
 
-    /**
-     * Every single port, grouped by the process that uses it.
-     *
-     * @return process name to its ports.
-     */
+    /** All ports, by process name. */
     public Map<String, List<Integer>> byProcess()
     {
         final Map<String, List<Integer>> ports = new LinkedHashMap<>();

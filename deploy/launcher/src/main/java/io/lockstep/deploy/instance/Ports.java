@@ -9,14 +9,11 @@ import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.util.List;
 
-/**
- * Finds out whether ports of the loopback address are free. A port that is free now may be taken a moment later. Any
- * thread.
- */
+/** Finds free loopback ports. Another process may still take a port after the check. Thread-safe. */
 public final class Ports
 {
     private static final int LOWEST = 20_000;
-    /** Below the range from which Linux takes ports for outgoing connections. */
+    /** Below Linux's ephemeral port range. */
     private static final int HIGHEST = 32_000;
     private static final int MAX_ATTEMPTS = 200;
 
@@ -25,9 +22,8 @@ public final class Ports
     }
 
     /**
-     * A layout all of whose ports are free for TCP and for UDP.
+     * Picks a random layout whose ports are all free for TCP and UDP.
      *
-     * @return the layout.
      * @throws CommandFailure if none is found.
      */
     public static PortLayout pickFree()
@@ -47,16 +43,13 @@ public final class Ports
             "; name some with --ports-from");
     }
 
-    /**
-     * @param port to look at.
-     * @return true if it can be bound on 127.0.0.1, for TCP and for UDP.
-     */
+    /** Whether the port can be bound on 127.0.0.1, for both TCP and UDP. */
     public static boolean isFree(final int port)
     {
         return isFree("127.0.0.1", port);
     }
 
-    /** The same for another loopback address. */
+    /** Whether the port can be bound on the given loopback address, for both TCP and UDP. */
     public static boolean isFree(final String host, final int port)
     {
         try (ServerSocket tcp = new ServerSocket(); DatagramSocket udp = new DatagramSocket(null))

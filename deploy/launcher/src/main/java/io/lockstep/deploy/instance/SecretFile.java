@@ -11,21 +11,14 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/**
- * Files that only their owner may read, from their first byte on. Stateless; any thread.
- */
+/** Creates files that are owner-only from creation, so that secrets are never readable by other users. Stateless. */
 public final class SecretFile
 {
     private SecretFile()
     {
     }
 
-    /**
-     * Create a file with mode 0600, in a folder of mode 0700.
-     *
-     * @param file which must not exist yet.
-     * @param text to write.
-     */
+    /** Creates a file with mode 0600, and its directory with mode 0700 if missing. The file must not exist yet. */
     public static void create(final Path file, final String text)
     {
         final var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));

@@ -6,24 +6,24 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The servers of each store. The replicas of a store share its ports and have a loopback address each: {@code kafka}
- * listens on 127.0.0.1, {@code kafka2} on 127.0.0.2. A store is named by {@link Instance#KAFKA} or
- * {@link Instance#CASSANDRA}, and replicas count from 1. Immutable.
+ * The number of servers per store. A store's replicas use the same ports on different loopback addresses: {@code kafka}
+ * listens on 127.0.0.1, {@code kafka2} on 127.0.0.2. A store is named by {@link Instance#KAFKA} or {@link
+ * Instance#CASSANDRA}, and replicas count from 1. Immutable.
  *
- * @param brokers  of Kafka; also the replication factor of the topics.
- * @param cqlNodes of Cassandra; also the replication factor of the keyspace.
+ * @param brokers Kafka brokers; also the topics' replication factor.
+ * @param cqlNodes Cassandra nodes; also the keyspace's replication factor.
  */
 public record StoreLayout(int brokers, int cqlNodes)
 {
-    /** One server for each store, without a logon. */
+    /** One server per store, without authentication. */
     public static final StoreLayout SINGLE = new StoreLayout(1, 1);
-    /** The fewest servers of which a majority survives the loss of one. */
+    /** The smallest replica count that keeps a quorum after one failure. */
     public static final int REPLICAS = 3;
 
     private static final String BROKERS = "kafka.brokers";
     private static final String CQL_NODES = "cql.nodes";
 
-    /** As soon as one store is replicated, both demand a logon and check permissions. */
+    /** If either store is replicated, both enforce authentication and authorisation. */
     public boolean isSecured()
     {
         return !equals(SINGLE);
@@ -39,7 +39,7 @@ public record StoreLayout(int brokers, int cqlNodes)
         return replicas(store) > 1;
     }
 
-    /** Process names of both stores, the slowest to start first. */
+    /** Process names of both stores, slowest to start first. */
     public List<String> processes()
     {
         return Instance.STORES.stream().flatMap((store) -> processes(store).stream()).toList();

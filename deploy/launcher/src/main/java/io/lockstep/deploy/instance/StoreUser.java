@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The users of stores that demand a logon. Each has one password for both stores. */
+/** The accounts on stores that require authentication. Each uses one password for both stores. */
 public enum StoreUser
 {
     /** Creates the other users and grants their permissions. */
     SUPERUSER,
-    /** The brokers, towards each other and the controllers. */
+    /** Authenticates the brokers to each other and to the controllers. */
     BROKER,
-    /** Injects faults into Kafka: moves leadership and holds replication back. */
+    /** Injects faults into Kafka: moves partition leadership and throttles replication. */
     OPERATOR,
     /** The settlement bridge and the verifier. */
     BRIDGE,

@@ -1,4 +1,2 @@
-/**
- * One installation in one folder: its files, ports and secrets.
- */
+/** One local installation in one directory: its files, ports and secrets. */
 package io.lockstep.deploy.instance;

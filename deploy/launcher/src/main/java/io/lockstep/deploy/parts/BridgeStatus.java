@@ -4,25 +4,17 @@ import io.lockstep.deploy.instance.Instance;
 import java.util.Arrays;
 import java.util.Map;
 
-/**
- * What the bridge of an instance says of its stores at /status. Used from one thread.
- */
+/** Reads the sinks' positions from the bridge's {@code /status} page. Not thread-safe. */
 public final class BridgeStatus
 {
     private final Instance instance;
 
-    /**
-     * @param instance whose bridge is asked.
-     */
     public BridgeStatus(final Instance instance)
     {
         this.instance = instance;
     }
 
-    /**
-     * @param sinks kafka, cql.
-     * @return the last event that each of them has; 0 if that is not known.
-     */
+    /** The eventSeq of the last event stored by each sink ({@code kafka}, {@code cql}); 0 if unknown. */
     public long[] storedSeqs(final String... sinks)
     {
         final Map<String, Object> page = Json.object(StatusPage.get(instance.settings().ports().bridge(), "/status"));

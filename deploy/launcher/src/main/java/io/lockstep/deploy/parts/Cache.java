@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What every instance of one installation shares beside their folders: copies of jars, and classes that are ready to be
- * mapped. It may be deleted while nothing runs. Stateless.
+ * Locates the cache that all instances share: jar copies and class-data sharing (CDS) archives. It may be deleted while
+ * no process runs. Stateless.
  */
 final class Cache
 {
@@ -24,7 +24,7 @@ final class Cache
         return new ClassArchives(folder(sources, instance).resolve("classes"), instance.tmp());
     }
 
-    /** Somebody who may not write to the installation keeps a cache with the instance. */
+    /** Falls back to the instance directory if the user cannot write to the shared location. */
     private static Path folder(final SourceTree sources, final Instance instance)
     {
         final Path shared = sources.defaultInstanceDir().resolveSibling("cache");

@@ -16,13 +16,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A real Apache Cassandra, which speaks the same CQL as ScyllaDB, as a child process on Java 17. Used from one thread.
+ * Builds the configuration and command line of an Apache Cassandra node, which stands in for ScyllaDB and needs Java
+ * 17. Not thread-safe.
  */
 public final class CassandraPart
 {
     private static final String MODULE = "deploy/cassandra";
 
-    /** What Cassandra's own start script opens on Java 17. */
+    /** With {@link #OPENS}, the module options that Cassandra's own start script passes on Java 17. */
     private static final List<String> EXPORTS = List.of(
         "java.base/jdk.internal.misc", "java.base/java.lang.ref", "java.management.rmi/com.sun.jmx.remote.internal.rmi",
         "java.rmi/sun.rmi.registry", "java.rmi/sun.rmi.server", "java.sql/java.sql", "jdk.unsupported/sun.misc",
@@ -34,7 +35,7 @@ public final class CassandraPart
         "java.base/java.lang.reflect", "java.base/java.lang", "java.base/java.util", "java.base/java.util.concurrent",
         "java.base/java.util.concurrent.atomic", "jdk.management/com.sun.management.internal");
 
-    /** Cassandra refuses to start with fewer. */
+    /** Cassandra does not start with fewer read or write threads. */
     private static final int LEAST_THREADS = 2;
     private static final int TIMER_SLACK_NS = 500_000;
 
@@ -42,11 +43,7 @@ public final class CassandraPart
     private final Instance instance;
     private final Map<String, String> environment;
 
-    /**
-     * @param sources     that were built.
-     * @param instance    to which the store belongs.
-     * @param environment in which its Java is looked up.
-     */
+    /** @param environment variables from which Cassandra's Java home is resolved. */
     public CassandraPart(final SourceTree sources, final Instance instance, final Map<String, String> environment)
     {
         this.sources = sources;
@@ -54,10 +51,7 @@ public final class CassandraPart
         this.environment = environment;
     }
 
-    /**
-     * @param node from 1 on.
-     * @return how to start it.
-     */
+    /** @param node replica number, from 1. */
     public ProcessSpec spec(final int node)
     {
         final InstanceSettings settings = instance.settings();
@@ -77,7 +71,7 @@ public final class CassandraPart
             .options("-XX:+UseTransparentHugePages")
             .frugalCompiler()
             .options("-Xms1g", "-Xmx2g", "-Xmn768m", "-Xss512k", "-XX:MaxDirectMemorySize=512m")
-            // Survivors are memtable rows, which live until their flush. Copying them again would gain nothing.
+            // Surviving objects are memtable rows, which live until the flush, so promote them early.
             .options("-XX:MaxTenuringThreshold=1")
             .options(
                 "-javaagent:" + jamm,
@@ -88,7 +82,7 @@ public final class CassandraPart
                 "-Dcassandra.triggers_dir=" + data.resolve("triggers"),
                 "-Dlogback.configurationFile=" + logback.toUri(),
                 "-Dcassandra-foreground=yes",
-                // The clock of its timeouts. A thread wakes to advance it, every 2 ms by default.
+                // Cassandra's coarse timeout clock. By default a thread wakes every 2 ms to advance it.
                 "-Dcassandra.approximate_time_precision_ms=50",
                 "-Dcassandra.ring_delay_ms=0",
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
@@ -110,8 +104,8 @@ public final class CassandraPart
     }
 
     /**
-     * Cassandra locks its whole heap into memory if it may, so it loses that right. Its idle workers poll with sleeps
-     * of 10 µs, and a larger timer slack spares half of their context switches.
+     * Withdraws the right to lock memory, because Cassandra would mlock its whole heap. Also raises the timer slack:
+     * idle workers poll with 10 µs sleeps, and the slack halves their context switches.
      */
     private static List<String> shellPrefix()
     {
@@ -139,10 +133,7 @@ public final class CassandraPart
         }
     }
 
-    /**
-     * Few threads: one without work looks for some all the time, and on two cores eight of each kind took so much that
-     * half as many rows were written.
-     */
+    /** Uses few threads, because idle workers spin: on two cores, eight per pool halved the write throughput. */
     static String renderYaml(final InstanceSettings settings, final int node)
     {
         final int threads = settings.stores().isReplicated(Instance.CASSANDRA) ? CassandraRing.THREADS :

@@ -5,32 +5,32 @@ import io.lockstep.deploy.instance.StoreLayout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The settings by which a secured or replicated Cassandra differs from the single node of {@code up}. Stateless. */
+/** The extra settings of a secured or replicated Cassandra, relative to the single node of {@code up}. Stateless. */
 final class CassandraRing
 {
-    /** A coordinator's thread blocks until a slow replica has answered, so a replica needs some to spare. */
+    /** A coordinator thread blocks until a slow replica responds, so replicated nodes need spare threads. */
     static final int THREADS = 8;
 
     private CassandraRing()
     {
     }
 
-    /** JVM options that override the usual ones. */
+    /** JVM options that override those of the single node. */
     static List<String> options(final StoreLayout stores)
     {
         final List<String> options = new ArrayList<>();
         if (stores.isSecured())
         {
-            // Such a node lives for minutes under a light load: its start costs more than its work.
+            // Secured nodes run for minutes under light load, so tune for start-up time.
             options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xms256m", "-Xmn128m",
                 "-Dcassandra.auth_bcrypt_gensalt_log2_rounds=4"));
         }
         if (stores.isReplicated(Instance.CASSANDRA))
         {
             options.addAll(List.of(
-                // With one replica of the roles, nobody could log on while its node is down.
+                // With one replica of system_auth, all logins would fail while that node is down.
                 "-Dcassandra.system_auth.default_rf=" + stores.cqlNodes(),
-                // Also the interval of the retries until a quorum is up.
+                // Also the retry interval until a quorum is up.
                 "-Dcassandra.superuser_setup_delay_ms=1000",
                 "-Dcassandra.ring_delay_ms=2000",
                 "-Dcassandra.shutdown_announce_in_ms=200"));

@@ -3,15 +3,15 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.instance.Instance;
 
 /**
- * Gives an empty cluster the id from which its hash chain starts. Called once the nodes have a leader, on every
- * start: a cluster that has its id already must be left as it is.
+ * Sends the genesis command, which seeds an empty cluster's hash chain. It is called at every start once a leader is
+ * elected, so implementations must be idempotent.
  */
 @FunctionalInterface
 public interface ChainGenesis
 {
     /**
      * @param instance whose nodes are ready.
-     * @return what was done, for the progress line; empty if nothing.
+     * @return a progress message, or an empty string if the cluster already had its chain id.
      */
     String ensure(Instance instance);
 }

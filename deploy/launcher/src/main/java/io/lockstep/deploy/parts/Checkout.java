@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The jars of a checkout that was built: a module's own in its target folder, the others where Maven keeps them.
- * Immutable.
+ * Resolves class paths in a built checkout: our jars from the target directories, libraries from the local Maven
+ * repository. Immutable.
  */
 final class Checkout implements ModuleJars
 {
@@ -42,7 +42,7 @@ final class Checkout implements ModuleJars
         jars.add(ownJar(module).orElseThrow(() -> notBuilt(module)));
         for (final Path jar : readClasspath(module))
         {
-            // A module that was built alone saw its siblings as they were last installed, not as they are.
+            // A module built alone lists its siblings' installed jars, which may be stale.
             jars.add(jar.toString().contains(GROUP) ? sibling(jar) : jar);
         }
         return List.copyOf(jars);
@@ -54,7 +54,7 @@ final class Checkout implements ModuleJars
         return moduleNamed(artifactId).flatMap(this::ownJar).orElse(jar);
     }
 
-    /** Modules are named after their folders, which are in the root or one below. */
+    /** An artifact id equals the name of its module directory, which is at most two levels below the root. */
     private Optional<String> moduleNamed(final String artifactId)
     {
         try (Stream<Path> folders = Files.list(root))

@@ -16,28 +16,27 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Class-data archives of the JVMs that an instance starts. A JVM that ends by itself writes the classes it had loaded;
- * the next one of its kind maps them into memory and starts with a third to a half less processor time. Used from one
- * thread.
+ * Manages the class-data sharing (CDS) archives of an instance's JVMs. A JVM dumps its loaded classes on a clean exit.
+ * The next JVM of that kind maps them, and starts with a third to a half less CPU time. Not thread-safe.
  * <p>
- * A JVM writes to the instance's temporary folder first. {@link #keep} moves the file to the cache once the JVM has
- * ended, so that no JVM ever reads half an archive.
+ * A JVM dumps into the instance's temporary directory. {@link #keep} moves the file to the cache after the JVM has
+ * exited, so that no JVM reads a partial archive.
  */
 public final class ClassArchives
 {
     static final String WRITE_OPTION = "-XX:ArchiveClassesAtExit=";
-    /** A command that starts the same processes again and again sets this property: then an archive always pays. */
+    /** System property that forces archives to be written. Commands that restart processes repeatedly set it. */
     public static final String ALWAYS = "lockstep.classes.always";
     private static final String SUFFIX = ".jsa";
-    /** The JVM would list each class that it leaves out, in the middle of the process's log. */
+    /** Keeps the JVM from logging each class that it omits from the archive. */
     private static final List<String> QUIET = List.of("-Xshare:auto", "-Xlog:disable", "-Xlog:all=error:stderr");
 
     private final Path cache;
     private final Path fresh;
 
     /**
-     * @param cache folder for the archives that can be used.
-     * @param fresh folder for those that are being written.
+     * @param cache directory of complete archives.
+     * @param fresh directory of archives that are being written.
      */
     ClassArchives(final Path cache, final Path fresh)
     {
@@ -46,10 +45,8 @@ public final class ClassArchives
     }
 
     /**
-     * Writing the archive of a store takes seconds on an idle machine, and up to a minute on a busy one. Whoever stops
-     * the exchange waits for it.
-     *
-     * @return true if a processor was free of late, or {@link #ALWAYS} is set.
+     * Whether the load average leaves a core free, or {@link #ALWAYS} is set. Dumping a store's archive delays its
+     * shutdown: by seconds on an idle machine, and up to a minute on a busy one.
      */
     static boolean hasTimeToWrite()
     {
@@ -57,18 +54,17 @@ public final class ClassArchives
         return Boolean.getBoolean(ALWAYS) || machine.getSystemLoadAverage() < machine.getAvailableProcessors();
     }
 
-    /** Replicas share one archive. The first writes it, and only in a run that is long enough to gain from it. */
+    /** Replicas share one archive. Only the first writes it, and only in runs long enough to benefit. */
     static boolean isWrittenBy(final StoreLayout stores, final String store, final int replica)
     {
         return stores.isReplicated(store) ? 1 == replica && Boolean.getBoolean(ALWAYS) : hasTimeToWrite();
     }
 
     /**
-     * @param kind      of process; those of one kind share an archive.
-     * @param java      program that runs it.
-     * @param classpath of the process.
-     * @param writes    true if this process may write the archive when there is none.
-     * @return JVM options.
+     * The JVM options that use the archive, or that create it if it is missing.
+     *
+     * @param kind processes of one kind share an archive.
+     * @param writes whether this process may create a missing archive.
      */
     List<String> options(
         final String kind, final Path java, final Collection<Path> classpath, final boolean writes)
@@ -87,7 +83,7 @@ public final class ClassArchives
         return List.of(QUIET.get(0), QUIET.get(1), QUIET.get(2), option);
     }
 
-    /** Changes with everything that the JVM compares: itself, and path, length and time of each jar. */
+    /** Hashes the inputs that the JVM validates an archive against: the JDK, and each jar's path, size and mtime. */
     private static String fingerprint(final Path java, final Collection<Path> classpath)
     {
         try
@@ -118,8 +114,8 @@ public final class ClassArchives
     }
 
     /**
-     * Take over what processes that have ended by themselves have written. Archives of the same kind that are for other
-     * jars go: a JVM that still has one mapped keeps it.
+     * Moves newly dumped archives into the cache, and deletes older ones of the same kind. A JVM that still has one
+     * mapped is unaffected.
      */
     void keep()
     {
@@ -141,7 +137,7 @@ public final class ClassArchives
         }
         catch (final IOException ex)
         {
-            // They only save time: a full or read-only disk must not make a stop fail.
+            // Best effort: archives only save time, so a full or read-only disk must not fail the shutdown.
         }
     }
 

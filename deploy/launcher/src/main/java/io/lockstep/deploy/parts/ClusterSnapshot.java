@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Has the nodes take a snapshot. Each is asked by a file in its data folder, so whoever may write there may ask, and no
- * port needs to listen for it. Used from one thread.
+ * Triggers snapshots by creating a file in each node's data directory. File permissions thus authorise the request, and
+ * no port is needed. Not thread-safe.
  */
 public final class ClusterSnapshot
 {
@@ -21,9 +21,6 @@ public final class ClusterSnapshot
     private final Instance instance;
     private final NodeStatus nodes;
 
-    /**
-     * @param instance whose nodes take the snapshot.
-     */
     public ClusterSnapshot(final Instance instance)
     {
         this.instance = instance;
@@ -31,13 +28,13 @@ public final class ClusterSnapshot
     }
 
     /**
-     * Have one node after the other take a snapshot, so that two of them trade on undisturbed. The leader is first.
-     * Where trading stands still for a snapshot, it has all nodes take theirs at once. When a node takes longer than
-     * its share of the time, the next one begins.
+     * Snapshots one node at a time, leader first, so that the other two keep trading. With {@code snapshot.mode=pause}
+     * the leader's request snapshots all nodes at once. If a node exceeds its share of the timeout, the next one
+     * starts.
      *
-     * @param timeoutMs for all of that.
-     * @return position of the consensus log that the oldest of them was taken at.
-     * @throws CommandFailure if there is no leader, or a node lacks the snapshot when the time is over.
+     * @param timeoutMs for all nodes together.
+     * @return the consensus log position of the oldest new snapshot.
+     * @throws CommandFailure if there is no leader, or a node has no new snapshot at the timeout.
      */
     public long take(final long timeoutMs)
     {
@@ -93,7 +90,7 @@ public final class ClusterSnapshot
         return IntStream.range(0, instance.settings().ports().nodes().size()).mapToLong(this::position).toArray();
     }
 
-    /** Ask for a snapshot and wait for nothing. A node that cannot be asked, for its disk is full, takes none. */
+    /** Requests a snapshot from every node without waiting. Skips a node whose trigger file cannot be written. */
     public void begin()
     {
         for (int node = 0; node < instance.settings().ports().nodes().size(); node++)
@@ -104,7 +101,7 @@ public final class ClusterSnapshot
             }
             catch (final CommandFailure ex)
             {
-                // The others take theirs.
+                // Its disk may be full; the other nodes still take their snapshots.
             }
         }
     }

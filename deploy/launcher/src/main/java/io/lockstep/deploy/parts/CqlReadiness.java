@@ -7,8 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /**
- * A CQL store is ready when it answers the protocol's first question, OPTIONS, with SUPPORTED. That costs nine bytes,
- * where a driver session would cost a second.
+ * Probes a CQL store with an OPTIONS frame and expects SUPPORTED. That costs nine bytes, whereas opening a driver
+ * session takes a second.
  */
 final class CqlReadiness implements Readiness
 {

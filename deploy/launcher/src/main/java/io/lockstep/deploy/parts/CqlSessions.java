@@ -14,8 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Opens driver sessions for single statements: without schema metadata, and without the driver's pause on closing.
- * Any thread.
+ * Opens short-lived CQL driver sessions, without schema metadata or the driver's quiet period on close. Thread-safe.
  */
 public final class CqlSessions
 {
@@ -25,16 +24,13 @@ public final class CqlSessions
     {
     }
 
-    /**
-     * @param port of the store on 127.0.0.1.
-     * @return a session, to be closed.
-     */
+    /** Connects to the store on 127.0.0.1. The caller closes the session. */
     public static CqlSession open(final int port)
     {
         return builder(port).build();
     }
 
-    /** The same for a store that demands a logon. */
+    /** Connects to a store on 127.0.0.1 that requires authentication. */
     public static CqlSession open(final int port, final String user, final String password)
     {
         return builder(port).withAuthCredentials(user, password).build();
@@ -60,11 +56,8 @@ public final class CqlSessions
     }
 
     /**
-     * Follows empty pages, at which the driver's synchronous result set would stop.
-     *
-     * @param first   page of a result.
-     * @param maxRows after which no more is fetched.
-     * @return the rows.
+     * Fetches up to {@code maxRows} rows. Continues past empty pages, at which the driver's synchronous result set
+     * would stop.
      */
     public static List<Row> rows(final AsyncResultSet first, final long maxRows)
     {
@@ -84,10 +77,7 @@ public final class CqlSessions
         return rows;
     }
 
-    /**
-     * @param page that was requested.
-     * @return the page; a failure is thrown as the driver's own exception.
-     */
+    /** Waits for a page, and rethrows a failure as the driver's own exception. */
     public static AsyncResultSet await(final CompletionStage<AsyncResultSet> page)
     {
         try

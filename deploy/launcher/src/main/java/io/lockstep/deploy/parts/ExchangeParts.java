@@ -10,15 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Our own processes: the nodes, the bridge and the gateway. Used from one thread.
+ * Builds the configuration and command lines of Lockstep's processes (nodes, bridge, gateway, market simulator) and of
+ * the tools that run against them. Not thread-safe.
  */
 public final class ExchangeParts
 {
-    /** On a busy machine a time-out inside a process may end its first start. */
+    /** Restart window: on a busy machine an internal timeout may abort a process's first start. */
     private static final long RETRY_FOR_MS = 40_000;
-    /** The bridge needs far less; the rest is for what the stores' own clients send again. */
+    /** The bridge needs far less; the rest covers the buffers of the baseline runs with the stores' plain clients. */
     private static final String BENCH_HEAP = "3g";
-    /** At 1,000 orders/s this halves the nodes' processor time, which the stores need. */
+    /** At 1,000 orders/s this halves the nodes' CPU time, and leaves more for the stores. */
     private static final int GROUP_COMMIT_MS = 5;
     private static final String LOOPBACK = "127.0.0.1";
     static final int UNSAFE_WARNS_FROM_FEATURE = 24;
@@ -36,10 +37,6 @@ public final class ExchangeParts
     private final Instance instance;
     private final ClassArchives archives;
 
-    /**
-     * @param sources  that were built.
-     * @param instance to which the processes belong.
-     */
     public ExchangeParts(final SourceTree sources, final Instance instance)
     {
         this.sources = sources;
@@ -47,11 +44,7 @@ public final class ExchangeParts
         this.archives = Cache.archives(sources, instance);
     }
 
-    /**
-     * @param node      id.
-     * @param hasStores true if the stores run on this machine too.
-     * @return how to start that node.
-     */
+    /** @param hasStores whether the stores also run on this machine. */
     public ProcessSpec node(final int node, final boolean hasStores)
     {
         final int groupCommitMs = hasStores && JavaCommand.hasFewCores() ? GROUP_COMMIT_MS : 0;
@@ -68,19 +61,16 @@ public final class ExchangeParts
                 config, renderNode(instance, settings, node, groupCommitMs), instance.ownSettings(Instance.NODE)));
     }
 
-    /**
-     * @param folder to make.
-     * @return the command that copies the data of the running nodes.
-     */
+    /** The command line that copies the running nodes' data into a new directory. */
     public List<String> backupCommand(final Path folder)
     {
         return backupCommand("io.lockstep.node.NodeBackup", List.of(), folder);
     }
 
     /**
-     * @param options of it: how many are kept, and where their age is written.
-     * @param folder  of all backups.
-     * @return the command that adds one, and deletes the oldest.
+     * The command line that adds a backup to {@code folder} and deletes the oldest.
+     *
+     * @param options the retention count and the metrics file.
      */
     public List<String> scheduledBackupCommand(final List<String> options, final Path folder)
     {
@@ -96,15 +86,12 @@ public final class ExchangeParts
             .main(classpath("cluster-node"), mainClass, arguments.toArray(String[]::new));
     }
 
-    /**
-     * @param options of its JVM, beside the usual ones.
-     * @return how to start the settlement bridge.
-     */
+    /** @param options additional JVM options. */
     public ProcessSpec bridge(final String... options)
     {
         final InstanceSettings settings = instance.settings();
         final List<String> command = bridgeJava("512m")
-            // Batches in flight survive a small young generation, and then cause full collections.
+            // With a small young generation, in-flight batches are promoted and cause full collections.
             .options("-Xms384m", "-Xmn192m")
             .options(options)
             .classesFrom(archives, Instance.BRIDGE, ClassArchives.hasTimeToWrite())
@@ -114,10 +101,7 @@ public final class ExchangeParts
                 bridgeConfig(), renderBridge(instance, settings), instance.ownSettings(Instance.BRIDGE)));
     }
 
-    /**
-     * @param options of the check.
-     * @return the command that checks cluster, Kafka and database against each other.
-     */
+    /** The command line of the verifier, which compares the nodes' events, Kafka and the database. */
     public List<String> verifyCommand(final String... options)
     {
         final List<String> arguments = new ArrayList<>(List.of(options));
@@ -126,38 +110,25 @@ public final class ExchangeParts
             classpath("settlement-bridge"), "io.lockstep.settlement.verify.Verify", arguments.toArray(String[]::new));
     }
 
-    /**
-     * @param options of the load client, which come after what it must know of the instance.
-     * @return the command that puts load on the exchange.
-     */
+    /** The command line of the load client. The options follow the instance's endpoints and key files. */
     public List<String> loadCommand(final List<String> options)
     {
         return loadCommand(java("load").quickCompiler(), "io.lockstep.benchmarks.load.LoadClient", options);
     }
 
-    /**
-     * @param options of the measurement.
-     * @return how to measure the gateway.
-     */
     public List<String> gatewayBenchCommand(final List<String> options)
     {
-        // The bare server runs with the same options, and must not have a slower compiler than the gateway.
+        // The baseline server inherits these options, and must get the same JIT settings as the gateway.
         return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.load.GatewayBench", options);
     }
 
-    /**
-     * @param options of the measurement.
-     * @return how to measure one user's orders beside another's floods, on the instance.
-     */
+    /** The command line that measures one user's order latency while another floods the gateway. */
     public List<String> isolationBenchCommand(final List<String> options)
     {
         return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.load.IsolationBench", options);
     }
 
-    /**
-     * @param options of the measurement.
-     * @return how to measure the settlement bridge on the stores of the instance, which it empties.
-     */
+    /** The command line that benchmarks the bridge. The benchmark empties the instance's stores. */
     public List<String> settlementBenchCommand(final List<String> options)
     {
         TextFile.writeProperties(bridgeConfig(), renderBridge(instance, instance.settings()));
@@ -203,17 +174,14 @@ public final class ExchangeParts
         return instance.config("bridge.properties");
     }
 
-    /**
-     * @param options of its JVM, beside the usual ones.
-     * @return how to start the gateway.
-     */
+    /** @param options additional JVM options. */
     public ProcessSpec gateway(final String... options)
     {
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config("gateway.properties");
         final List<String> command = java(Instance.GATEWAY)
             .options(GatewayHeap.options(System.getenv()))
-            // Many clients try ::1 first for localhost.
+            // Listen on IPv6 too: many clients resolve localhost to ::1 first.
             .options("-Djava.net.preferIPv4Stack=false")
             .options(options)
             .lateCompiler()
@@ -225,9 +193,6 @@ public final class ExchangeParts
                 config, renderGateway(instance, settings), instance.ownSettings(Instance.GATEWAY)));
     }
 
-    /**
-     * @return how to start the market.
-     */
     public ProcessSpec market()
     {
         final InstanceSettings settings = instance.settings();
@@ -257,7 +222,7 @@ public final class ExchangeParts
     private JavaCommand java(final String process)
     {
         final JavaCommand command = new JavaCommand(JavaHomes.ours(), instance, process).options(OPENS)
-            // Else the status pages wait for the client's delayed acknowledgement, 40 ms a request.
+            // Without TCP_NODELAY, each status request waits 40 ms for the client's delayed ACK.
             .options("-Dsun.net.httpserver.nodelay=true");
         if (UNSAFE_WARNS_FROM_FEATURE <= Runtime.version().feature())
         {

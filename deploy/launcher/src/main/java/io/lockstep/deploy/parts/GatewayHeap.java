@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The gateway's heap and collector. The package's run script makes the same choices. */
+/** Chooses the gateway's heap size and garbage collector. Keep it consistent with the package's {@code bin/run}. */
 final class GatewayHeap
 {
     private static final String VARIABLE = "LOCKSTEP_GATEWAY_HEAP";
     private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,6})([mMgG])");
-    /** A full serial collection of such a heap takes long enough to end the session with the cluster. */
+    /** From this heap size on, a full serial collection can outlast the cluster session timeout. */
     private static final long G1_FROM_MIB = 2_048;
     private static final long MIN_MIB = 256;
 
@@ -30,7 +30,7 @@ final class GatewayHeap
         {
             throw new CommandFailure(VARIABLE + " must be a size such as 768m or 4g, at least 256m, not " + heap);
         }
-        // A heap that grows stops all requests for a fifth of a second whenever it does.
+        // The heap size is fixed, because each resize pauses all requests for about 200 ms.
         return mib < G1_FROM_MIB ? List.of("-Xms" + heap, "-Xmx" + heap, "-Xmn96m") :
             List.of("-Xms" + heap, "-Xmx" + heap, "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
     }

@@ -2,9 +2,7 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.process.Readiness;
 
-/**
- * One of our own processes is ready when it says so at /readyz.
- */
+/** Probes the {@code /readyz} endpoint of a Lockstep process. */
 final class HttpReadiness implements Readiness
 {
     private final String host;

@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Puts the command line of a JVM together, with what holds for every JVM of an instance. It ends when memory runs out,
- * leaves no file outside the instance's folder, and formats numbers and letters the same in every country. Used from
- * one thread.
+ * Builds a JVM command line with the options common to an instance: exit on OutOfMemoryError, keep all files in the
+ * instance directory, and use a fixed locale. Not thread-safe.
  */
 final class JavaCommand
 {
-    /** Up to so many cores the optimising compiler of one JVM takes time from all others for minutes. */
+    /** With this many cores or fewer, one JVM's C2 compiler starves the other processes for minutes. */
     private static final int FEW_CORES = 4;
 
     private final List<String> options = new ArrayList<>();
@@ -50,8 +49,8 @@ final class JavaCommand
     }
 
     /**
-     * On few cores, leave the optimising compiler out of what has little to do for an order: in the first minutes
-     * compiling takes more than its code gives back. Not for what {@link #lateCompiler} is for.
+     * On few cores, uses C1 only. For processes that do little work per order, where C2 costs more in the first minutes
+     * than it saves. The others use {@link #lateCompiler}.
      */
     JavaCommand quickCompiler()
     {
@@ -59,9 +58,8 @@ final class JavaCommand
     }
 
     /**
-     * On few cores, have the optimising compiler wait until code has run ten times as often as it asks for. It then
-     * leaves out what runs only at a start: Cassandra starts with a third less processor time. It still compiles what
-     * runs for each order. For processes that do much for an order.
+     * On few cores, raises the C2 thresholds tenfold. C2 then skips start-up code (Cassandra starts with a third less
+     * CPU time) but still compiles the hot path. For processes that do much work per order.
      */
     JavaCommand lateCompiler()
     {
@@ -71,8 +69,8 @@ final class JavaCommand
     }
 
     /**
-     * As {@link #lateCompiler}, and with little inlining, on which C2 spends most of its time. For the bridge and
-     * Cassandra, whose hot code is large: they run slow profiling code until C2 is through with it.
+     * Like {@link #lateCompiler}, and limits inlining, which dominates C2's time. For the bridge and Cassandra, whose
+     * large hot paths run as slow profiling code until C2 has compiled them.
      */
     JavaCommand frugalCompiler()
     {
@@ -81,12 +79,9 @@ final class JavaCommand
     }
 
     /**
-     * Start from the classes that an earlier process of the same kind had loaded.
+     * Starts the JVM from the CDS archive of an earlier process of the same kind.
      *
-     * @param from   where the archives are.
-     * @param kind   of process.
-     * @param writes true if this process writes the archive when there is none.
-     * @return this.
+     * @param writes whether this process creates the archive if it is missing.
      */
     JavaCommand classesFrom(final ClassArchives from, final String kind, final boolean writes)
     {

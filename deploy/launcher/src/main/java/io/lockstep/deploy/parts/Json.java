@@ -13,13 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * JSON as plain maps, lists, strings, numbers and booleans; small enough for what a command line needs. Stateless;
- * any thread.
- */
+/** Converts between JSON text and plain maps, lists, strings, numbers and booleans. Stateless. */
 public final class Json
 {
-    /** In place of a number that is missing. */
+    /** Sentinel for a missing number. */
     public static final long NO_NUMBER = -1;
 
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -29,11 +26,10 @@ public final class Json
     }
 
     /**
-     * Parse a text.
+     * Parses one JSON value.
      *
-     * @param text of one JSON value.
-     * @return Map, List, String, Long, BigInteger, BigDecimal, Boolean or null.
-     * @throws IllegalArgumentException if it is no JSON.
+     * @return a Map, List, String, Long, BigInteger, BigDecimal, Boolean or null.
+     * @throws IllegalArgumentException if the text is not valid JSON.
      */
     public static Object parse(final String text)
     {
@@ -57,12 +53,7 @@ public final class Json
         }
     }
 
-    /**
-     * Fields of a status page.
-     *
-     * @param answer of a process.
-     * @return its fields; empty if there is no answer or it holds no JSON object.
-     */
+    /** The fields of a status page; empty unless the response is a 200 with a JSON object. */
     public static Map<String, Object> object(final StatusPage.Answer answer)
     {
         if (200 != answer.code())
@@ -79,24 +70,14 @@ public final class Json
         }
     }
 
-    /**
-     * See a value as an object.
-     *
-     * @param value that may be one.
-     * @return its fields; empty if it is something else.
-     */
+    /** The value's fields, or an empty map if it is not a JSON object. */
     @SuppressWarnings("unchecked")
     public static Map<String, Object> asObject(final Object value)
     {
         return value instanceof Map ? (Map<String, Object>)value : Map.of();
     }
 
-    /**
-     * See a value as a number.
-     *
-     * @param value that may be one, or its digits.
-     * @return the number, or {@link #NO_NUMBER}.
-     */
+    /** The value of a number or a string of digits, otherwise {@link #NO_NUMBER}. */
     public static long number(final Object value)
     {
         if (value instanceof Number number)
@@ -106,12 +87,7 @@ public final class Json
         return value instanceof String text && text.matches("\\d{1,18}") ? Long.parseLong(text) : NO_NUMBER;
     }
 
-    /**
-     * Write a value with indentation.
-     *
-     * @param value as {@link #parse} returns.
-     * @return its text.
-     */
+    /** Pretty-prints a value of the types that {@link #parse} returns. */
     public static String write(final Object value)
     {
         final StringWriter text = new StringWriter();

@@ -9,8 +9,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.config.SaslConfigs;
 
 /**
- * Authentication and authorization of a secured Kafka. Brokers and the launcher log on with SASL/PLAIN, whose users are
- * in the broker's configuration and so exist before the first start. The bridge logs on with SCRAM. Stateless.
+ * Authentication and authorisation settings of a secured Kafka. Brokers and the launcher use SASL/PLAIN, whose users
+ * are in the broker's configuration and so exist before the first start. The bridge uses SCRAM. Stateless.
  */
 public final class KafkaLogon
 {
@@ -21,13 +21,13 @@ public final class KafkaLogon
     {
     }
 
-    /** Each broker replicates under a name of its own, so that an ACL can single it out. */
+    /** Each broker replicates as its own principal, so that an ACL can target a single broker. */
     public static String brokerLogin(final int broker)
     {
         return StoreUser.BROKER.login() + broker;
     }
 
-    /** An admin client with short timeouts, to be closed. It logs on only if the stores are secured. */
+    /** An admin client with short timeouts, authenticated only if the stores are secured. The caller closes it. */
     public static Admin admin(final Instance instance, final String bootstrap, final StoreUser user)
     {
         final Map<String, Object> config = new HashMap<>(Map.of(
@@ -43,7 +43,7 @@ public final class KafkaLogon
         return Admin.create(config);
     }
 
-    /** The lines that a secured broker has beyond those of any broker. They contain passwords. */
+    /** The additional properties of a secured broker. They contain passwords. */
     static String renderBroker(final Instance instance, final int broker)
     {
         final String password = StoreUser.BROKER.password(instance);
@@ -54,7 +54,7 @@ public final class KafkaLogon
         }
         users.append(user(StoreUser.SUPERUSER.login(), StoreUser.SUPERUSER.password(instance)));
         users.append(user(StoreUser.OPERATOR.login(), StoreUser.OPERATOR.password(instance)));
-        // The controllers need a superuser: the ACLs are in the log that they have yet to replicate.
+        // The controllers must be superusers, because the ACLs are in the metadata log that they have yet to replicate.
         final String controller = StoreUser.BROKER.login();
         return """
             inter.broker.listener.name=SASL_PLAINTEXT

@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * A real Kafka broker (its own controller too) as a child process. Used from one thread.
- */
+/** Builds the configuration and command line of a Kafka broker that is also a KRaft controller. Not thread-safe. */
 public final class KafkaPart
 {
     private static final String MODULE = "deploy/kafka";
     /**
-     * Shorter waits than Kafka's defaults. A follower that lags still stays in the ISR for longer than the bridge's
+     * Shorter timeouts than Kafka's defaults. A lagging follower still stays in the ISR for longer than the bridge's
      * request timeout, and leadership returns to the preferred replica soon after a fault.
      */
     private static final String REPLICATION = """
@@ -37,27 +35,20 @@ public final class KafkaPart
     private final SourceTree sources;
     private final Instance instance;
 
-    /**
-     * @param sources  that were built.
-     * @param instance to which the broker belongs.
-     */
     public KafkaPart(final SourceTree sources, final Instance instance)
     {
         this.sources = sources;
         this.instance = instance;
     }
 
-    /**
-     * @param broker id, from 1 on.
-     * @return how to start it.
-     */
+    /** @param broker id, from 1. */
     public ProcessSpec spec(final int broker)
     {
         final InstanceSettings settings = instance.settings();
         final String name = StoreLayout.process(Instance.KAFKA, broker);
         final Path config = instance.config(name + ".properties");
         final JavaCommand java = new JavaCommand(JavaHomes.ours(), instance, name)
-            // As in Kafka's own scripts, a batch that expands beyond the heap fails its request and not the broker.
+            // As in Kafka's own scripts, a batch that decompresses beyond the heap fails its request, not the broker.
             .options("-Xms64m", "-Xmx256m", "-XX:-ExitOnOutOfMemoryError")
             .quickCompiler()
             .classesFrom(Cache.archives(sources, instance), Instance.KAFKA,
@@ -100,8 +91,8 @@ public final class KafkaPart
         final String voters = IntStream.rangeClosed(1, brokers)
             .mapToObj((id) -> id + "@" + StoreLayout.host(id) + ":" + controllerPort).collect(Collectors.joining(","));
         final String protocol = settings.stores().isSecured() ? "SASL_PLAINTEXT" : "PLAINTEXT";
-        // A killed broker waits, when it comes back, for its own old session to end: keep that session short.
-        // An idle controller would write and fsync a no-op record twice a second.
+        // The broker session is short, because a restarted broker waits for its old session to expire. The idle
+        // interval is 0, because an idle controller would otherwise fsync a no-op record twice a second.
         return """
             process.roles=broker,controller
             node.id=%4$d

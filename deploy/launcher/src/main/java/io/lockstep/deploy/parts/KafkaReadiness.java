@@ -6,9 +6,7 @@ import io.lockstep.deploy.process.Readiness;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
-/**
- * A broker is ready when it tells a client which brokers there are: its port accepts connections a little earlier.
- */
+/** Probes a broker with a metadata request, because its port accepts connections before it can serve clients. */
 final class KafkaReadiness implements Readiness
 {
     private final Instance instance;

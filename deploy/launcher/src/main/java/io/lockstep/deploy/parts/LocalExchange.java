@@ -22,12 +22,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * All processes of one instance on this machine: starts them together, stops them in an order in which each still
- * finds what it needs to end cleanly. Used from one thread, except {@link #abort()}.
+ * Starts and stops all processes of one local instance. It stops them in dependency order, so that each can shut down
+ * cleanly. Not thread-safe, except {@link #abort()}.
  */
 public final class LocalExchange
 {
-    /** A store that writes its classes and its memory to disk on a busy machine takes a minute for it. */
+    /** On a busy machine a store takes a minute to flush its memory and dump its CDS archive. */
     private static final long STOP_TIMEOUT_MS = 180_000;
     private static final long ABORT_TIMEOUT_MS = 10_000;
 
@@ -40,12 +40,7 @@ public final class LocalExchange
     private String[] gatewayOptions = {};
     private IntFunction<List<String>> nodeStarter = (node) -> List.of();
 
-    /**
-     * @param sources  that were built.
-     * @param instance to run.
-     * @param progress that tells what happens.
-     * @param genesis  for a cluster that starts empty.
-     */
+    /** @param genesis initialises a cluster that starts empty. */
     public LocalExchange(
         final SourceTree sources, final Instance instance, final Progress progress, final ChainGenesis genesis)
     {
@@ -56,37 +51,31 @@ public final class LocalExchange
         this.genesis = genesis;
     }
 
-    /**
-     * @return who knows which processes run.
-     */
     public Supervisor supervisor()
     {
         return supervisor;
     }
 
     /**
-     * From now on, start nodes by another program, such as one that gives them a network of their own.
+     * Starts nodes through a wrapper program from now on, for example to put each in a network namespace.
      *
-     * @param starter program and arguments for a node's id; the program must become the node.
+     * @param starter maps a node id to the wrapper's command line. The wrapper must exec the node.
      */
     public void startNodesBy(final IntFunction<List<String>> starter)
     {
         nodeStarter = starter;
     }
 
-    /**
-     * @param options of the gateway's JVM from now on, beside the usual ones.
-     */
+    /** Sets additional JVM options for later starts of the gateway. */
     public void startGatewayWith(final String... options)
     {
         gatewayOptions = options.clone();
     }
 
     /**
-     * Have a kind of process read these properties after the usual ones, from its next start on.
+     * Writes property overrides for a kind of process, replacing earlier ones. They apply from its next start.
      *
      * @param kind see {@link Instance#ownSettings}.
-     * @param text with one key a line; it replaces an earlier one.
      */
     public void writeSettings(final String kind, final String text)
     {
@@ -94,10 +83,10 @@ public final class LocalExchange
     }
 
     /**
-     * Set the instance up if it is new. Later only what no data and no running process depends on can be changed.
+     * Sets up a new instance, or updates the settings on which no data and no running process depends.
      *
-     * @param wanted what the command line asked for; null for anything.
-     * @throws CommandFailure if that cannot be had; the instance then stays as it is.
+     * @param wanted the requested settings; null to keep the current ones or use the defaults.
+     * @throws CommandFailure if the change is not allowed; the instance is then unchanged.
      */
     public void setUp(final InstanceSettings wanted)
     {
@@ -144,9 +133,7 @@ public final class LocalExchange
         }
     }
 
-    /**
-     * @return true if nothing runs and somebody else has one of the ports.
-     */
+    /** Whether the instance is stopped and another program has bound one of its ports. */
     public boolean lacksPorts()
     {
         return runningNames().isEmpty() &&
@@ -161,18 +148,17 @@ public final class LocalExchange
     }
 
     /**
-     * Start every process that is not running, and wait until all are ready. What trades comes first, so that orders
-     * can be sent while the stores are still starting. On failure stops what it started.
+     * Starts those of the named processes that are not running, and waits until they are ready. Nodes and gateway come
+     * first, so that orders are accepted while the stores are still starting. On failure, stops the started processes.
      *
-     * @param names of the processes to look after.
-     * @return names of those that were started; empty if all were running.
+     * @return names of the started processes; empty if all were running.
      */
     public List<String> up(final Set<String> names)
     {
         final List<String> missing = instance.processNames().stream()
             .filter((name) -> names.contains(name) && supervisor.livePid(name).isEmpty()).toList();
         isStartingStores = names.contains(Instance.BRIDGE);
-        // All of these before the first start: a missing Java or jar shows at once.
+        // Build all command lines first, to fail fast on a missing JDK or jar.
         final List<ProcessSpec> nodes = specs(missing, (name) -> name.startsWith(Instance.NODE));
         final List<ProcessSpec> gateway = specs(missing, Instance.GATEWAY::equals);
         final List<ProcessSpec> market = specs(missing, Instance.MARKET::equals);
@@ -185,7 +171,7 @@ public final class LocalExchange
             supervisor.expect(missing);
             startTrading(nodes, gateway);
             market.forEach(this::start);
-            // It tries the stores until they answer. Meanwhile it reads the nodes' events.
+            // The bridge may start before the stores: it retries them, and journals the nodes' events meanwhile.
             bridge.forEach(this::start);
             stores.forEach(this::start);
             supervisor.awaitReady(market, Await.PATIENCE_MS);
@@ -267,9 +253,7 @@ public final class LocalExchange
         return spec;
     }
 
-    /**
-     * Stop what this object started, because the command failed or was interrupted.
-     */
+    /** Stops the processes that this object started, after the command failed or was interrupted. */
     public void abort()
     {
         supervisor.abort();
@@ -280,18 +264,15 @@ public final class LocalExchange
         }
     }
 
-    /**
-     * @return names of the processes that run.
-     */
     public List<String> runningNames()
     {
         return instance.processNames().stream().filter((name) -> supervisor.livePid(name).isPresent()).toList();
     }
 
     /**
-     * Stop all processes: those that only read first, the leader after its followers, the stores last.
+     * Stops all processes: the cluster's clients first, then the followers, the leader and the stores.
      *
-     * @return true if each ended by itself; false if one had to be killed.
+     * @return false if a process had to be killed.
      */
     public boolean down()
     {
@@ -300,11 +281,11 @@ public final class LocalExchange
         {
             clean &= supervisor.stop(name, STOP_TIMEOUT_MS);
         }
-        // Replicas are killed: the last broker would wait in vain for a controller quorum to let it go.
+        // Kill replicated stores: the last broker's controlled shutdown would wait forever for a controller quorum.
         final StoreLayout stores = instance.settings().stores();
         Instance.STORES.stream().filter(stores::isReplicated).map(stores::processes).flatMap(List::stream)
             .forEach(supervisor::kill);
-        // Neither needs the other to end.
+        // The stores are independent, so stop them in parallel.
         for (final String name : Instance.STORES.stream().filter(supervisor::signal).toList())
         {
             clean &= supervisor.awaitStopped(name, STOP_TIMEOUT_MS);
@@ -343,22 +324,16 @@ public final class LocalExchange
         return names;
     }
 
-    /**
-     * Kill a node the hard way, as a crash would.
-     *
-     * @param node id.
-     * @return true if it ran.
-     */
+    /** Kills a node with SIGKILL, and returns whether it was running. */
     public boolean killNode(final int node)
     {
         return supervisor.kill(Instance.node(node));
     }
 
     /**
-     * Send a signal to a process that runs.
+     * Sends a signal to a running process.
      *
-     * @param signal  as an option of kill, such as -STOP.
-     * @param process name.
+     * @param signal an option of kill(1), such as {@code -STOP}.
      */
     public void signal(final String signal, final String process)
     {
@@ -370,31 +345,21 @@ public final class LocalExchange
         }
     }
 
-    /**
-     * Kill the bridge the hard way, as a crash would; {@link #up} starts it again.
-     *
-     * @return true if it ran.
-     */
+    /** Kills the bridge with SIGKILL, and returns whether it was running. */
     public boolean killBridge()
     {
         return supervisor.kill(Instance.BRIDGE);
     }
 
-    /**
-     * Start a process that does not run, and return at once.
-     *
-     * @param name of it.
-     */
+    /** Starts a stopped process without waiting for readiness. */
     public void start(final String name)
     {
         start(spec(name));
     }
 
     /**
-     * Stop processes and start them again, so that from now on they start from the classes that they had loaded. Does
-     * nothing for those that do so already.
-     *
-     * @param names of processes that run.
+     * Restarts those of the named running processes that have no CDS archive yet, so that they dump one and later
+     * restarts are faster.
      */
     public void keepClasses(final Set<String> names)
     {
@@ -406,21 +371,13 @@ public final class LocalExchange
         up(writing);
     }
 
-    /**
-     * Start the bridge and return at once.
-     *
-     * @param options of its JVM, beside the usual ones.
-     */
+    /** Starts the bridge with additional JVM options, without waiting for readiness. */
     public void startBridge(final String... options)
     {
         start(new ExchangeParts(sources, instance).bridge(options));
     }
 
-    /**
-     * Start a node that does not run, and wait until it is ready.
-     *
-     * @param node id.
-     */
+    /** Starts a stopped node and waits until it is ready. */
     public void startNode(final int node)
     {
         requireFreePorts(List.of(Instance.node(node)));

@@ -3,12 +3,12 @@ package io.lockstep.deploy.parts;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Finds the jars of a module, which is named by its path in the source tree. */
+/** Resolves the class path of a module, which is identified by its path in the source tree. */
 interface ModuleJars
 {
-    /** Jars of a server that comes from Maven artifacts alone. */
+    /** The jars of a third-party server that consists of Maven artifacts only. */
     List<Path> ofServer(String module);
 
-    /** Jars of one of our own processes, the module's own jar first. */
+    /** The jars of a Lockstep module, its own jar first. */
     List<Path> ofProcess(String module);
 }

@@ -6,16 +6,14 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * The configuration with which Prometheus watches a local exchange. Stateless; any thread.
- */
+/** Renders the Prometheus scrape configuration of a local exchange. Stateless. */
 final class PrometheusFile
 {
     private PrometheusFile()
     {
     }
 
-    /** Nothing of ours reads it, so it is written whether or not there is a Prometheus. */
+    /** Written at every start, whether or not Prometheus is installed. No Lockstep process reads it. */
     static void write(final Instance instance, final Path monitoring)
     {
         TextFile.write(instance.config("prometheus.yml"), render(

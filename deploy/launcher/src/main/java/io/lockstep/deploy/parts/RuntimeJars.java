@@ -12,8 +12,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Copies our own jars into a cache, under names that follow from their content. A build may then replace the originals
- * while processes run from the copies. Any thread, and commands that run at the same time.
+ * Copies our jars into a content-addressed cache, so that a build can replace the originals while processes run. Safe
+ * for concurrent threads and commands.
  */
 final class RuntimeJars
 {
@@ -21,13 +21,7 @@ final class RuntimeJars
     {
     }
 
-    /**
-     * Class path with copies in place of the jars that a build can replace.
-     *
-     * @param cache     folder that gets the copies.
-     * @param classpath of a process.
-     * @return the same with copies.
-     */
+    /** Returns the class path with each jar from a {@code target} directory replaced by its cached copy. */
     static List<Path> copy(final Path cache, final List<Path> classpath)
     {
         final List<Path> copies = new ArrayList<>();

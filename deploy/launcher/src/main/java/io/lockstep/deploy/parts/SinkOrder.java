@@ -8,29 +8,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/**
- * Tells the bridge what to do with one store, by a file beside its journal. Used from one thread.
- */
+/** Sends operator requests to one of the bridge's sinks, as control files in the journal directory. Not thread-safe. */
 public final class SinkOrder
 {
     private static final long TAKEN_WITHIN_MS = 60_000;
 
     private final Path journal;
 
-    /**
-     * @param instance whose bridge is told.
-     */
     public SinkOrder(final Instance instance)
     {
         journal = instance.data("journal");
     }
 
     /**
-     * Give an order.
+     * Writes a request atomically.
      *
-     * @param sink  kafka or cql.
+     * @param sink kafka or cql.
      * @param order pause, resume, rebuild, reset or skip.
-     * @param text  that belongs to it.
+     * @param text the request's argument.
      */
     public void give(final String sink, final String order, final String text)
     {
@@ -53,23 +48,13 @@ public final class SinkOrder
         return journal.resolve(sink + "." + order);
     }
 
-    /**
-     * Wait until the bridge has done as it was told.
-     *
-     * @param sink  kafka or cql.
-     * @param order that was given.
-     * @return false if it has not within a minute.
-     */
+    /** Waits up to a minute for the bridge to carry out a request, and returns whether it did. */
     public boolean isDone(final String sink, final String order)
     {
         return Await.until(TAKEN_WITHIN_MS, () -> !isPending(sink, order));
     }
 
-    /**
-     * @param sink  kafka or cql.
-     * @param order that was given.
-     * @return false once the bridge has done as it was told.
-     */
+    /** Whether the request's file still exists. The bridge deletes it when the request is done. */
     public boolean isPending(final String sink, final String order)
     {
         return Files.exists(file(sink, order));

@@ -6,14 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What the processes are started from: a checkout that was built, or an unpacked package. Finds the jars of each
- * module, and says where the user's own files go. Immutable.
+ * The built checkout or unpacked package from which processes are started. Resolves module class paths and the location
+ * of the user's files. Immutable.
  */
 public final class SourceTree
 {
-    /** System property that the front script sets to the root of the checkout or package. */
+    /** System property with the root of the checkout or package. The {@code lockstep} script sets it. */
     private static final String HOME = "lockstep.home";
-    /** System property that the front script sets to the folder for instances, when a checkout's own won't do. */
+    /**
+     * System property with the parent directory of instances. The script sets it for a package or a read-only checkout.
+     */
     private static final String FILES = "lockstep.files";
 
     private final ModuleJars jars;
@@ -21,9 +23,6 @@ public final class SourceTree
     private final Path benchmarks;
     private final Path monitoring;
 
-    /**
-     * @param root of the checkout or package.
-     */
     public SourceTree(final Path root)
     {
         jars = UnpackedPackage.isAt(root) ? new UnpackedPackage(root) : new Checkout(root);
@@ -35,9 +34,7 @@ public final class SourceTree
     }
 
     /**
-     * The tree named by the system property {@code lockstep.home}, else the one around the working directory.
-     *
-     * @return the tree.
+     * The tree named by the system property {@code lockstep.home}, or else the one containing the working directory.
      */
     public static SourceTree find()
     {
@@ -54,36 +51,29 @@ public final class SourceTree
         throw new CommandFailure("cannot find the source tree; start this program with deploy/lockstep");
     }
 
-    /**
-     * @return the instance folder that is used when none is named.
-     */
+    /** The instance directory used without {@code --dir}. */
     public Path defaultInstanceDir()
     {
         return instances.resolve("run");
     }
 
-    /**
-     * @return the folder with alert rules and dashboards.
-     */
+    /** The directory of alert rules and dashboards. */
     Path monitoring()
     {
         return monitoring;
     }
 
-    /**
-     * @return the folder for streams and results of benchmarks.
-     */
+    /** The directory of benchmark inputs and results. */
     Path benchFolder()
     {
         return benchmarks.resolve("bench");
     }
 
     /**
-     * Class path of a server that comes from Maven artifacts alone.
+     * The class path of a third-party server that consists of Maven artifacts only.
      *
-     * @param module path of the module, such as deploy/kafka.
-     * @return its jars.
-     * @throws CommandFailure if it was not built, is not in the package, or a jar is missing.
+     * @param module path such as {@code deploy/kafka}.
+     * @throws CommandFailure if the module is not built or not packaged, or a jar is missing.
      */
     public List<Path> serverClasspath(final String module)
     {
@@ -91,11 +81,10 @@ public final class SourceTree
     }
 
     /**
-     * Class path of one of our own processes, with the module's own jar first.
+     * The class path of a Lockstep module, its own jar first.
      *
-     * @param module path of the module, such as cluster-node.
-     * @return its jars.
-     * @throws CommandFailure if it was not built, is not in the package, or a jar is missing.
+     * @param module path such as {@code cluster-node}.
+     * @throws CommandFailure if the module is not built or not packaged, or a jar is missing.
      */
     public List<Path> processClasspath(final String module)
     {

@@ -7,17 +7,18 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads the plain HTTP pages that every one of our processes serves: /livez, /readyz, /status. Stateless; any thread.
+ * HTTP client for the pages that every Lockstep process serves, such as /livez, /readyz and /status. An unreachable
+ * process yields status code 0, not an exception. Stateless.
  */
 public final class StatusPage
 {
     private static final int TIMEOUT_MS = 1_500;
 
     /**
-     * What came back.
+     * An HTTP response.
      *
-     * @param code HTTP status; 0 if nobody answered.
-     * @param body of the answer, or why there is none.
+     * @param code HTTP status; 0 if the request failed.
+     * @param body the response body, or the error message.
      */
     public record Answer(int code, String body)
     {
@@ -27,38 +28,17 @@ public final class StatusPage
     {
     }
 
-    /**
-     * Read one page.
-     *
-     * @param port of the process on 127.0.0.1.
-     * @param path of the page.
-     * @return the answer; never throws for a process that is not there.
-     */
+    /** Reads a page from a process on 127.0.0.1. */
     public static Answer get(final int port, final String path)
     {
         return get("127.0.0.1", port, path);
     }
 
-    /**
-     * Read one page of a process with an address of its own.
-     *
-     * @param host of the process.
-     * @param port of it.
-     * @param path of the page.
-     * @return the answer; never throws for a process that is not there.
-     */
     public static Answer get(final String host, final int port, final String path)
     {
         return get(URI.create("http://" + host + ":" + port), path);
     }
 
-    /**
-     * Read one page.
-     *
-     * @param process address of it.
-     * @param path    of the page.
-     * @return the answer; never throws for a process that is not there.
-     */
     public static Answer get(final URI process, final String path)
     {
         try

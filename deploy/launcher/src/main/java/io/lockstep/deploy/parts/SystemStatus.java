@@ -12,26 +12,19 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/**
- * One look at every process of an instance. Used from one thread.
- */
+/** The state of all processes of an instance, polled once on construction. Not thread-safe. */
 public final class SystemStatus
 {
     /**
-     * One process.
+     * The state of one process.
      *
-     * @param name   of it.
-     * @param pid    0 if it does not run.
-     * @param port   where it serves.
+     * @param pid 0 if it is not running.
      * @param reason why it is not ready; empty if it is.
-     * @param page   fields of its status page; empty if it has none.
+     * @param page the fields of its status page; empty if it has none.
      * @param wanted false if the exchange was started without it.
      */
     public record Entry(String name, long pid, int port, String reason, Map<String, Object> page, boolean wanted)
     {
-        /**
-         * @return true if it runs and is ready.
-         */
         public boolean ready()
         {
             return 0 != pid && reason.isEmpty();
@@ -39,13 +32,12 @@ public final class SystemStatus
     }
 
     /**
-     * How far one part of the bridge has come.
+     * The position of one stage of the bridge's pipeline.
      *
-     * @param name     of the hop.
-     * @param eventSeq it has reached; negative if unknown.
-     * @param lag      events behind the nodes; negative if unknown.
-     * @param ageMs    age of the last event it has, if there are later ones, else 0; negative if unknown.
-     * @param note     state and last error.
+     * @param eventSeq last event processed; negative if unknown.
+     * @param lag events behind the nodes; negative if unknown.
+     * @param ageMs age of the last event processed if the stage lags, otherwise 0; negative if unknown.
+     * @param note state and last error.
      */
     public record Hop(String name, long eventSeq, long lag, long ageMs, String note)
     {
@@ -55,12 +47,6 @@ public final class SystemStatus
 
     private final List<Entry> entries = new ArrayList<>();
 
-    /**
-     * Look at every process.
-     *
-     * @param instance   to look at.
-     * @param supervisor that knows which processes run.
-     */
     public SystemStatus(final Instance instance, final Supervisor supervisor)
     {
         final PortLayout ports = instance.settings().ports();
@@ -70,7 +56,7 @@ public final class SystemStatus
             final int port = port(name, ports);
             final OptionalLong pid = supervisor.livePid(name);
             final boolean ours = !isStore(name);
-            // A process that crashed leaves its pid file; one that was left out has none.
+            // A crashed process leaves its pid file behind; one that was never started has none.
             final boolean wanted = !isUp || !canBeLeftOut(name) || supervisor.pidFile(name).exists();
             final String reason = !wanted ? "left out" :
                 pid.isEmpty() ? "not running" : readiness(instance, name, port).reasonNotReady();
@@ -114,45 +100,33 @@ public final class SystemStatus
         };
     }
 
-    /**
-     * @return every process, in the order in which they are started.
-     */
+    /** All processes, in start order. */
     public List<Entry> entries()
     {
         return List.copyOf(entries);
     }
 
-    /**
-     * @return true if every process that is wanted runs and is ready.
-     */
+    /** Ignores processes that the exchange was started without. */
     public boolean allReady()
     {
         return notReady().isEmpty();
     }
 
-    /**
-     * @return names and reasons of the wanted processes that are not ready; empty if all are.
-     */
+    /** Lists the expected processes that are not ready, with reasons; empty if all are ready. */
     public String notReady()
     {
         return entries.stream().filter((entry) -> entry.wanted() && !entry.ready())
             .map((entry) -> entry.name() + " (" + entry.reason() + ")").collect(Collectors.joining(", "));
     }
 
-    /**
-     * @return highest eventSeq that any node tells; negative if none does.
-     */
+    /** The highest eventSeq that any node reports; negative if none responds. */
     public long eventSeq()
     {
         return entries.stream().filter((entry) -> entry.name().startsWith(Instance.NODE))
             .mapToLong((entry) -> Json.number(entry.page().get("eventSeq"))).max().orElse(UNKNOWN);
     }
 
-    /**
-     * Positions on the way from the nodes to the stores.
-     *
-     * @return the hops in order; empty if the bridge does not answer.
-     */
+    /** The bridge's stages in order, from the nodes to the stores; empty if the bridge does not respond. */
     public List<Hop> hops()
     {
         final Map<String, Object> page = entries.stream().filter((entry) -> Instance.BRIDGE.equals(entry.name()))
@@ -177,7 +151,7 @@ public final class SystemStatus
     private Hop hop(final String name, final long eventSeq, final long ageMs, final String note)
     {
         final long head = eventSeq();
-        // The nodes were asked before the bridge, so it may have got further since.
+        // The nodes were polled before the bridge, so the bridge may appear to be ahead.
         final long lag = head < 0 || eventSeq < 0 ? UNKNOWN : Math.max(0, head - eventSeq);
         return new Hop(name, eventSeq, lag, 0 == lag ? 0 : ageMs, note);
     }
@@ -196,9 +170,7 @@ public final class SystemStatus
         return String.join(" ", words);
     }
 
-    /**
-     * @return the same as plain maps and lists, for JSON.
-     */
+    /** The content of {@code status --json}, as plain maps and lists. */
     public Map<String, Object> toMap()
     {
         final List<Object> processes = new ArrayList<>();

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/**
- * Looks whether a port of a loopback address accepts connections. Stateless; any thread.
- */
+/** Checks whether a TCP port accepts connections. Stateless. */
 final class TcpProbe
 {
     private static final int TIMEOUT_MS = 500;

@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
-/**
- * Writes rendered configuration. Stateless; any thread.
- */
+/** Writes rendered configuration files. Stateless. */
 final class TextFile
 {
     private static final char LAST_ASCII = 0x7f;
@@ -22,11 +20,9 @@ final class TextFile
     }
 
     /**
-     * Write Java properties, followed by those of a user. Of a key that is there twice the last value counts.
+     * Writes a properties file and appends the user's overrides verbatim. For a duplicate key the last value wins.
      *
-     * @param file to write.
-     * @param text with one key a line.
-     * @param own  properties of the user, as they are; need not exist.
+     * @param own the user's overrides; need not exist.
      */
     static void writeProperties(final Path file, final String text, final Path own)
     {
@@ -45,19 +41,16 @@ final class TextFile
     }
 
     /**
-     * Write Java properties. Letters beyond ASCII are escaped, because Kafka reads its file in another code page than
-     * we do. So are backslashes and {@code #}: here they belong to a folder's name, and our own processes take a blank
-     * with {@code #} for a comment that somebody wrote behind a value.
-     *
-     * @param file to write.
-     * @param text with one key a line.
+     * Writes a properties file, escaping characters that may occur in paths. Non-ASCII characters are escaped because
+     * Kafka reads its file in a different charset. Backslashes and {@code #} are escaped too: our settings parser
+     * treats a space followed by {@code #} as a trailing comment.
      */
     static void writeProperties(final Path file, final String text)
     {
         write(file, escape(text));
     }
 
-    /** The same for properties with passwords, which only their owner may read. */
+    /** Writes a properties file that contains passwords, readable only by its owner. */
     static void writeSecretProperties(final Path file, final String text)
     {
         DirectoryTree.delete(file);

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How to run a program of ours that belongs to no instance: it may have most of the machine's memory. Stateless.
+ * Builds the command lines of tools that need no instance, such as benchmarks. Their heap may take 60 % of the
+ * machine's memory. Stateless.
  */
 public final class ToolCommand
 {
@@ -22,35 +23,25 @@ public final class ToolCommand
     {
     }
 
-    /**
-     * @param sources   that were built.
-     * @param mainClass of the engines' module.
-     * @param arguments of it.
-     * @return the command that runs it on our Java.
-     */
+    /** Runs a main class of {@code benchmarks/engines}. */
     public static List<String> engines(
         final SourceTree sources, final String mainClass, final List<String> arguments)
     {
         return java(sources, MODULE, mainClass, arguments);
     }
 
-    /**
-     * @param sources   that were built.
-     * @param arguments of the comparison.
-     * @return the command that measures three nodes beside a cluster that only echoes.
-     */
+    /** Runs the benchmark that compares three nodes with an echo-only Aeron cluster. */
     public static List<String> cluster(final SourceTree sources, final List<String> arguments)
     {
         return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.load.ClusterBench", arguments);
     }
 
     /**
-     * @param sources    that were built.
-     * @param prometheus that has watched an exchange.
-     * @param minutes    to look back.
-     * @param isSteady   whether memory was not filled first.
-     * @param out        folder for the pictures.
-     * @return the command that draws what it saw, and tells what grew.
+     * Runs the report that plots a soak run's metrics and flags resource growth.
+     *
+     * @param minutes length of the period to report, ending now.
+     * @param isSteady true if the run skipped the phase that fills memory.
+     * @param out directory for the plots.
      */
     public static List<String> soakReport(
         final SourceTree sources, final URI prometheus, final long minutes, final boolean isSteady, final Path out)
@@ -66,22 +57,13 @@ public final class ToolCommand
         return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.soak.SoakReport", arguments);
     }
 
-    /**
-     * @param sources   that were built.
-     * @param arguments that ask for help only: to measure takes stores.
-     * @return the command that measures the settlement bridge.
-     */
+    /** Runs the bridge benchmark without stores, which suffices for {@code --help} only. */
     public static List<String> settlementBench(final SourceTree sources, final List<String> arguments)
     {
         return java(sources, CLUSTER_MODULE, SETTLEMENT_BENCH, arguments);
     }
 
-    /**
-     * @param sources   that were built.
-     * @param mainClass of the settlement bridge's module.
-     * @param arguments of it.
-     * @return the command that runs it on our Java.
-     */
+    /** Runs a main class of {@code settlement-bridge}. */
     public static List<String> settlement(
         final SourceTree sources, final String mainClass, final List<String> arguments)
     {
@@ -104,11 +86,7 @@ public final class ToolCommand
         return command;
     }
 
-    /**
-     * @param sources   that were built, exchange-core too.
-     * @param arguments of the comparison.
-     * @return the command that measures our core beside exchange-core.
-     */
+    /** Runs the benchmark that compares our core with exchange-core, whose module must be built. */
     public static List<String> comparison(final SourceTree sources, final List<String> arguments)
     {
         final List<String> all = new ArrayList<>();

@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads what a topic holds now, as a plain consumer without a group: leaves no trace in the broker. Used from one
- * thread.
+ * Reads a topic up to its current end offsets. It joins no consumer group, so it leaves no state on the broker. Not
+ * thread-safe.
  */
 public final class TopicReader implements AutoCloseable
 {
@@ -25,9 +25,7 @@ public final class TopicReader implements AutoCloseable
 
     private final KafkaConsumer<byte[], byte[]> consumer;
 
-    /**
-     * @param port of the broker on 127.0.0.1.
-     */
+    /** Connects to the broker on 127.0.0.1. */
     public TopicReader(final int port)
     {
         final Map<String, Object> config = new HashMap<>();
@@ -42,14 +40,12 @@ public final class TopicReader implements AutoCloseable
     }
 
     /**
-     * Read the records that are there now.
+     * Passes the records that exist now to the handler.
      *
-     * @param topic      to read.
-     * @param fromOffset first offset in every partition; negative for so many before each end.
-     * @param maxCount   of records, over all partitions.
-     * @param handler    given each record.
-     * @return how many records were read.
-     * @throws KafkaException if the broker does not answer or has no such topic.
+     * @param fromOffset first offset in every partition; a negative value counts back from the end.
+     * @param maxCount limit over all partitions.
+     * @return the number of records read.
+     * @throws KafkaException if the broker does not respond or the topic does not exist.
      */
     public int read(
         final String topic, final long fromOffset, final int maxCount,

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The jars of a package. {@code classpath/} has a file for each module, named after the last part of the module's
- * path. Each line is a jar, relative to the package. Immutable.
+ * Resolves class paths in an unpacked package. {@code classpath/} has one file per module, named after the module's
+ * directory, that lists one jar per line relative to the package root. Immutable.
  */
 final class UnpackedPackage implements ModuleJars
 {
@@ -22,7 +22,7 @@ final class UnpackedPackage implements ModuleJars
         this.root = root;
     }
 
-    /** Whether a folder is an unpacked package: it has the launcher's class path. */
+    /** A package is recognised by the launcher's class path file. */
     static boolean isAt(final Path folder)
     {
         return Files.exists(folder.resolve(CLASSPATHS).resolve("launcher"));

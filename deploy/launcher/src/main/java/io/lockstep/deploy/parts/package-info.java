@@ -1,4 +1,2 @@
-/**
- * What an installation consists of: which processes, how each is started, and what each says of itself.
- */
+/** The processes of an instance: their command lines, configuration, readiness probes and status pages. */
 package io.lockstep.deploy.parts;

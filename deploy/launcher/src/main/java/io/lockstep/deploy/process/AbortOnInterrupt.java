@@ -2,23 +2,14 @@ package io.lockstep.deploy.process;
 
 import java.util.function.Supplier;
 
-/**
- * Makes Ctrl-C and SIGTERM to this program undo what it is doing before the program ends. Any thread.
- */
+/** Runs an action under a shutdown hook that undoes it on Ctrl-C or SIGTERM. Thread-safe. */
 public final class AbortOnInterrupt
 {
     private AbortOnInterrupt()
     {
     }
 
-    /**
-     * Do something; if the program is told to end meanwhile, undo it first.
-     *
-     * @param undo   run by another thread while the action may still be going on.
-     * @param action to do.
-     * @param <T>    type of its result.
-     * @return its result.
-     */
+    /** @param undo runs on the hook's thread, possibly while the action is still running. */
     public static <T> T during(final Runnable undo, final Supplier<T> action)
     {
         final Thread hook = new Thread(undo, "abort");
@@ -41,10 +32,7 @@ public final class AbortOnInterrupt
         }
     }
 
-    /**
-     * @param hook to run when the program is told to end.
-     * @throws CommandFailure if it is ending already.
-     */
+    /** @throws CommandFailure if the JVM is already shutting down. */
     static void add(final Thread hook)
     {
         try
@@ -57,10 +45,7 @@ public final class AbortOnInterrupt
         }
     }
 
-    /**
-     * @param hook that is no longer needed.
-     * @return false if the program is ending already, and the hook runs.
-     */
+    /** Returns false if the JVM is already shutting down, in which case the hook runs. */
     static boolean remove(final Thread hook)
     {
         try

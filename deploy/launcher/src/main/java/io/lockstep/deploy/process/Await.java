@@ -4,14 +4,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/**
- * Waits on a condition until a deadline. May be used from any thread; it keeps no state.
- */
+/** Polls a condition until a deadline. Stateless. */
 public final class Await
 {
     /**
-     * How long to wait for what will happen, on a machine that may be busy with something else. Who waits says why
-     * meanwhile, so that a person can give up earlier.
+     * Generous timeout for events that are certain to happen, even on a busy machine. Callers print the reason for a
+     * long wait, so that the user can give up earlier.
      */
     public static final long PATIENCE_MS = TimeUnit.MINUTES.toMillis(10);
 
@@ -23,12 +21,9 @@ public final class Await
     }
 
     /**
-     * Wait until the condition holds.
+     * Polls the condition on the calling thread, and returns whether it held before the timeout.
      *
-     * @param timeoutMs how long to wait at most.
-     * @param condition which is asked again and again on the calling thread.
-     * @return true if the condition held before the deadline.
-     * @throws CommandFailure if the condition does not hold and the thread is interrupted.
+     * @throws CommandFailure if the thread is interrupted while the condition is false.
      */
     public static boolean until(final long timeoutMs, final BooleanSupplier condition)
     {
@@ -47,17 +42,13 @@ public final class Await
         }
     }
 
-    /**
-     * Give other processes the core for a moment between two looks at a condition.
-     */
+    /** Parks for one poll interval. */
     public static void pause()
     {
         park(POLL_INTERVAL_NS);
     }
 
-    /**
-     * Wait longer than {@link #pause}, for conditions that cost something to look at.
-     */
+    /** Parks longer than {@link #pause}, for conditions that are expensive to poll. */
     static void rest()
     {
         park(REST_NS);
@@ -66,7 +57,7 @@ public final class Await
     private static void park(final long durationNs)
     {
         LockSupport.parkNanos(durationNs);
-        // From now on the thread would not park any more, and use up a core.
+        // An interrupted thread no longer parks, so the caller would busy-spin.
         if (Thread.currentThread().isInterrupted())
         {
             throw new CommandFailure("interrupted");

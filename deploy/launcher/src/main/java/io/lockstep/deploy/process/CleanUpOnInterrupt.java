@@ -6,9 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Runs an action that leaves nothing behind when this program is told to end meanwhile, by Ctrl-C or SIGTERM. Unlike
- * {@link AbortOnInterrupt} it cleans up after the action has ended, so that the two never change the same files at
- * once. Any thread.
+ * Runs an action under a shutdown hook that cleans up on Ctrl-C or SIGTERM. Unlike {@link AbortOnInterrupt}, it
+ * interrupts the action and waits for it first, so that the two do not modify files concurrently. Thread-safe.
  */
 public final class CleanUpOnInterrupt
 {
@@ -19,13 +18,10 @@ public final class CleanUpOnInterrupt
     }
 
     /**
-     * Do something. If the program is told to end meanwhile, this interrupts the calling thread, cleans up and never
-     * returns: nothing that would follow has a meaning then.
+     * Runs the action. If the JVM begins to shut down meanwhile, this method never returns.
      *
-     * @param cleanUp run by another thread.
-     * @param action  to do. It ends soon after an interrupt when it waits by {@link Await} or {@link Foreground}.
-     * @param <T>     type of its result.
-     * @return its result.
+     * @param cleanUp runs on the hook's thread.
+     * @param action must end soon after an interrupt, as waits in {@link Await} and {@link Foreground} do.
      */
     public static <T> T during(final Runnable cleanUp, final Supplier<T> action)
     {
@@ -53,7 +49,7 @@ public final class CleanUpOnInterrupt
         caller.interrupt();
         try
         {
-            // An action that hangs must not keep its processes alive.
+            // The wait is bounded, so that a hung action cannot keep its child processes alive.
             ended.await(END_TIMEOUT_S, TimeUnit.SECONDS);
             cleanUp.run();
         }
@@ -67,7 +63,7 @@ public final class CleanUpOnInterrupt
     {
         while (true)
         {
-            // An interrupted thread would not park.
+            // Clear the interrupt flag, or park would return immediately.
             Thread.interrupted();
             LockSupport.park();
         }

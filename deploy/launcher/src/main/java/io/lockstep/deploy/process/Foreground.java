@@ -3,9 +3,7 @@ package io.lockstep.deploy.process;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs a program that must not outlive this one. Any thread.
- */
+/** Runs a child process to completion, and terminates it if this JVM shuts down first. Thread-safe. */
 public final class Foreground
 {
     private static final long END_TIMEOUT_S = 10;
@@ -15,13 +13,11 @@ public final class Foreground
     }
 
     /**
-     * Run a program to its end.
+     * Runs a program and returns its exit code.
      *
-     * @param name      for messages.
-     * @param builder   of the program.
-     * @param timeoutMs after which it is killed.
-     * @return its exit code.
-     * @throws CommandFailure if it cannot be run or does not end in time.
+     * @param name used in error messages.
+     * @param timeoutMs after which the program is killed.
+     * @throws CommandFailure if the program cannot be started or times out.
      */
     public static int run(final String name, final ProcessBuilder builder, final long timeoutMs)
     {
@@ -57,7 +53,7 @@ public final class Foreground
         }
     }
 
-    /** Give the program time to delete its temporary files. */
+    /** Sends SIGTERM before SIGKILL, so that the program can delete its temporary files. */
     private static void end(final Process process)
     {
         process.destroy();
@@ -71,7 +67,7 @@ public final class Foreground
         awaitEnd(process);
     }
 
-    /** Waits in an interrupted thread too. */
+    /** Waits uninterruptibly. */
     private static void awaitEnd(final Process process)
     {
         process.onExit().completeOnTimeout(process, END_TIMEOUT_S, TimeUnit.SECONDS).join();

@@ -1,28 +1,21 @@
 package io.lockstep.deploy.process;
 
-/**
- * The script that runs this program, as the user typed it. Printed commands begin with it. Stateless.
- */
+/** The path of the {@code lockstep} script as the user typed it, for use in printed command lines. Stateless. */
 public final class FrontScript
 {
-    /** System property that the script sets. */
     private static final String COMMAND = "lockstep.command";
 
     private FrontScript()
     {
     }
 
-    /**
-     * @return such as deploy/lockstep, quoted for a shell.
-     */
+    /** The path quoted for a shell, such as {@code deploy/lockstep}. */
     public static String command()
     {
         return ShellWord.of(program());
     }
 
-    /**
-     * @return the same for a start without a shell.
-     */
+    /** The path unquoted, for a {@link ProcessBuilder}. */
     public static String program()
     {
         return System.getProperty(COMMAND, "deploy/lockstep");

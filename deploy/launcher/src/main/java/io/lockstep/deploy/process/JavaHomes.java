@@ -11,12 +11,12 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * Finds the Java that each process runs on. Ours run on the one that runs this program; Cassandra 5.0 needs exactly 17.
- * Stateless; any thread.
+ * Locates the {@code java} executable for child processes. Lockstep's use the launcher's; Cassandra 5.0 needs exactly
+ * Java 17. Stateless.
  */
 public final class JavaHomes
 {
-    /** The environment variable that names the Java 17 for Cassandra. */
+    /** Environment variable with the Java 17 home for Cassandra. */
     public static final String CASSANDRA_JAVA_HOME = "LOCKSTEP_CASSANDRA_JAVA_HOME";
     private static final int CASSANDRA_FEATURE = 17;
 
@@ -24,19 +24,16 @@ public final class JavaHomes
     {
     }
 
-    /**
-     * @return the java program that runs this program.
-     */
+    /** The executable of the running JVM. */
     public static Path ours()
     {
         return Path.of(System.getProperty("java.home"), "bin", "java");
     }
 
     /**
-     * The java program for Cassandra.
+     * Finds a Java 17 executable for Cassandra.
      *
      * @param environment in which {@value #CASSANDRA_JAVA_HOME} and JAVA_HOME are looked up.
-     * @return a java program of version 17.
      * @throws CommandFailure if there is none.
      */
     public static Path cassandra(final Map<String, String> environment)
@@ -98,10 +95,7 @@ public final class JavaHomes
     }
 
     /**
-     * Version of the Java in a folder, as its release file tells.
-     *
-     * @param home of the Java.
-     * @return the feature number, such as 17; 0 if this is no Java.
+     * The feature version from a Java home's {@code release} file, such as 17; 0 if the directory is not a Java home.
      */
     static int feature(final Path home)
     {

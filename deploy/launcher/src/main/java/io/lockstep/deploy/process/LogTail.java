@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The last lines of a log file. Stateless; any thread.
- */
+/** Reads the last lines of a log file. Stateless. */
 public final class LogTail
 {
     private static final int MAX_TAIL_LENGTH = 256 * 1024;
@@ -18,13 +16,7 @@ public final class LogTail
     {
     }
 
-    /**
-     * Last lines of a file.
-     *
-     * @param file     which may be missing.
-     * @param maxLines to return at most.
-     * @return the lines, oldest first; empty if the file is missing or empty.
-     */
+    /** Returns up to {@code maxLines} lines, oldest first; none if the file is missing. */
     public static List<String> lastLines(final Path file, final int maxLines)
     {
         if (!Files.exists(file))

@@ -10,27 +10,18 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A file that names a process that was started here: its pid and its {@link ProcessIdentity}. A pid that by now
- * belongs to somebody else is never reported as live, so it is never signalled. One writer at a time (the instance
- * lock sees to it).
+ * Records a started process by pid and {@link ProcessIdentity}. A reused pid is never reported as live, so an unrelated
+ * process is never signalled. The instance lock ensures a single writer.
  */
 public final class PidFile
 {
     private final Path path;
 
-    /**
-     * @param path of the file.
-     */
     public PidFile(final Path path)
     {
         this.path = path;
     }
 
-    /**
-     * Record a process.
-     *
-     * @param pid of a process that was just started.
-     */
     public void write(final long pid)
     {
         final String identity = ProcessIdentity.of(pid).orElse("gone");
@@ -47,11 +38,7 @@ public final class PidFile
         }
     }
 
-    /**
-     * The recorded process, if it still runs and is still the one that was recorded.
-     *
-     * @return its pid, or empty.
-     */
+    /** The pid, if the recorded process is still running and the pid has not been reused. */
     public OptionalLong livePid()
     {
         try
@@ -75,17 +62,12 @@ public final class PidFile
         }
     }
 
-    /**
-     * @return true if the file exists, whatever became of the process.
-     */
+    /** Whether the file exists, even if the process has died. */
     public boolean exists()
     {
         return Files.exists(path);
     }
 
-    /**
-     * Forget the process.
-     */
     public void delete()
     {
         try

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells one process from a later one that was given the same pid: the boot of the machine and the tick at which the
- * process started, both from the kernel. Neither changes when the wall clock is set. Stateless; any thread.
+ * Detects pid reuse: identifies a process by the kernel's boot id and the process's start tick. Neither changes when
+ * the wall clock is set. Stateless.
  */
 public final class ProcessIdentity
 {
@@ -21,12 +21,7 @@ public final class ProcessIdentity
     {
     }
 
-    /**
-     * Identity of a running process.
-     *
-     * @param pid of the process.
-     * @return its identity; empty if there is no such process, or only the remains of one that waits to be reaped.
-     */
+    /** The identity of a running process; empty if it does not exist or is a zombie. */
     public static Optional<String> of(final long pid)
     {
         if (!Files.isDirectory(Path.of("/proc/self")))
@@ -41,20 +36,20 @@ public final class ProcessIdentity
         }
         catch (final IOException ex)
         {
-            // The process ended between two reads, or never was.
+            // The process never existed, or exited between two reads.
             return Optional.empty();
         }
     }
 
     /**
-     * @param process folder that the kernel shows for it.
-     * @return its identity; empty if only its remains are left.
-     * @throws IOException if there is no such folder.
+     * The identity of the process with this {@code /proc} directory; empty for a zombie.
+     *
+     * @throws IOException if the directory does not exist.
      */
     static Optional<String> of(final Path process) throws IOException
     {
         final String line = Files.readString(process.resolve("stat"));
-        // The command name stands in parentheses and may itself hold spaces and parentheses.
+        // The command name is in parentheses, and may itself contain spaces and parentheses.
         final String[] fields = line.substring(line.lastIndexOf(')') + 2).trim().split(" ");
         final boolean hasEnded = "Z".equals(fields[STATE_INDEX]) || "X".equals(fields[STATE_INDEX]);
         if (hasEnded && !hasOtherThreads(process))
@@ -64,7 +59,7 @@ public final class ProcessIdentity
         return Optional.of(Files.readString(BOOT_ID).trim() + ":" + fields[START_TICK_INDEX]);
     }
 
-    /** After a kill the first thread may end before the others, which still hold the ports and files of all. */
+    /** After SIGKILL the main thread may be a zombie while other threads still hold the process's ports and files. */
     private static boolean hasOtherThreads(final Path process) throws IOException
     {
         try (Stream<Path> threads = Files.list(process.resolve("task")))

@@ -5,17 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What it takes to start one process and to know that it is ready. Immutable.
+ * Describes how to start one process and probe its readiness. Immutable.
  *
- * @param name             short, unique in an instance: names the pid file and the log file.
- * @param command          program and arguments.
- * @param workingDirectory where crash files of the JVM land.
- * @param log              to which standard output and standard error are appended.
- * @param endpoint         where it serves, in words, for the progress line.
- * @param readiness        asked until it has nothing to complain about.
- * @param retryForMs       a process that ends before it was ever ready is started again within this time, and twice on
- *                         a machine so busy that the first start took longer; 0 for never.
- * @param prepare          run on the calling thread just before the start.
+ * @param name unique in an instance; names the pid file and the log file.
+ * @param workingDirectory receives the JVM's crash files.
+ * @param log to which standard output and standard error are appended.
+ * @param endpoint shown in the progress message.
+ * @param retryForMs a process that exits before it is ready is restarted during this window, and at least twice; 0 for
+ *     no restarts.
+ * @param prepare runs on the calling thread just before the start.
  */
 public record ProcessSpec(
     String name,
@@ -27,10 +25,7 @@ public record ProcessSpec(
     long retryForMs,
     Runnable prepare)
 {
-    /**
-     * @param starter program and arguments that start this process and become it.
-     * @return how to start it so.
-     */
+    /** A copy whose command line is prefixed by a wrapper program, which must exec the process. */
     public ProcessSpec by(final List<String> starter)
     {
         final List<String> whole = new ArrayList<>(starter);

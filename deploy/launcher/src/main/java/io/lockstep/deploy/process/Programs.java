@@ -4,19 +4,13 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Programs of the operating system that are used where they exist. Stateless; any thread.
- */
+/** Looks up optional system programs on the PATH. Stateless. */
 public final class Programs
 {
     private Programs()
     {
     }
 
-    /**
-     * @param name of a program.
-     * @return true if it is found on the PATH.
-     */
     public static boolean has(final String name)
     {
         final String path = System.getenv("PATH");

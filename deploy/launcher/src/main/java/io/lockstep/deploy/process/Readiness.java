@@ -1,15 +1,13 @@
 package io.lockstep.deploy.process;
 
-/**
- * Asks a process, from outside and the way its clients would, whether it can do its work. Called from one thread.
- */
+/** A readiness probe, which contacts a process as its clients would. Called from one thread. */
 @FunctionalInterface
 public interface Readiness
 {
     /**
-     * Ask once; may block for a second or so, not longer.
+     * Probes once, blocking for about a second at most.
      *
-     * @return an empty string if the process is ready, else why not.
+     * @return an empty string if the process is ready, otherwise the reason.
      */
     String reasonNotReady();
 }

@@ -1,8 +1,6 @@
 package io.lockstep.deploy.process;
 
-/**
- * Writes text so that a shell takes it for one word. Printed commands can then be pasted. Stateless.
- */
+/** Quotes text as one shell word, so that printed commands can be pasted. Stateless. */
 public final class ShellWord
 {
     private static final String PLAIN = "[A-Za-z0-9_@%+=:,./-]+";
@@ -11,10 +9,7 @@ public final class ShellWord
     {
     }
 
-    /**
-     * @param text of the word.
-     * @return the same, in quotes where it needs them.
-     */
+    /** Adds quotes only where they are needed. */
     public static String of(final String text)
     {
         return text.matches(PLAIN) ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -4,9 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Says from time to time what a wait is for, so that nobody looks at a silent terminal. Used from one thread.
- */
+/** Periodically prints the reason for a long wait. Not thread-safe. */
 public final class StillWaiting
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
@@ -15,9 +13,6 @@ public final class StillWaiting
     private final long intervalNs;
     private long saidNs = System.nanoTime();
 
-    /**
-     * @param out that takes the lines.
-     */
     public StillWaiting(final Consumer<String> out)
     {
         this(out, INTERVAL_NS);
@@ -30,9 +25,9 @@ public final class StillWaiting
     }
 
     /**
-     * Call this on every round of the wait. It prints when the last line is old enough.
+     * Prints the reason if the interval has elapsed. Call it on every poll.
      *
-     * @param reason asked for only when a line is due; empty when the wait is over.
+     * @param reason evaluated only when a message is due; empty if the wait is over.
      */
     public void on(final Supplier<String> reason)
     {

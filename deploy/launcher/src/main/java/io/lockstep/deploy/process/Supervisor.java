@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Starts processes that outlive this one, waits until they are ready, and stops them again. The only record of a
- * process is its {@link PidFile}, so any later command can find and stop what an earlier one started.
+ * Starts detached processes, waits until they are ready, and stops them. A process's only record is its {@link
+ * PidFile}, so a later command can stop the processes of an earlier one.
  * <p>
- * Used from one thread, except {@link #abort()}, which a shutdown hook may call at any time.
+ * Not thread-safe, except {@link #abort()}, which a shutdown hook may call at any time.
  */
 public final class Supervisor
 {
-    /** In place of an exit code that is not known. */
+    /** Sentinel for an unknown exit code. */
     public static final int NO_EXIT_CODE = -1;
 
     private static final int CULPRIT_LINES = 25;
@@ -37,43 +37,27 @@ public final class Supervisor
     private final Deque<String> startedHere = new ArrayDeque<>();
     private volatile boolean aborted;
 
-    /**
-     * @param pidDirectory in which the pid files live.
-     * @param progress     that tells what happens.
-     */
     public Supervisor(final Path pidDirectory, final Progress progress)
     {
         this.pidDirectory = pidDirectory;
         this.progress = progress;
     }
 
-    /**
-     * The pid file of a process.
-     *
-     * @param name of the process.
-     * @return its pid file, which may not exist.
-     */
+    /** The pid file of a process, which need not exist. */
     public PidFile pidFile(final String name)
     {
         return new PidFile(pidDirectory.resolve(name + ".pid"));
     }
 
-    /**
-     * Pid of a process of this instance.
-     *
-     * @param name of the process.
-     * @return its pid if it runs and is ours.
-     */
+    /** The pid of the named process, if it is running. */
     public OptionalLong livePid(final String name)
     {
         return pidFile(name).livePid();
     }
 
     /**
-     * Leave pid files for processes that will be started later, so that nobody takes them for left out meanwhile.
-     * {@link #stopStarted} removes them.
-     *
-     * @param names of processes that do not run.
+     * Writes placeholder pid files for processes that are about to start, so that {@code status} does not report them
+     * as left out. {@link #stopStarted} removes the files.
      */
     public void expect(final List<String> names)
     {
@@ -89,9 +73,8 @@ public final class Supervisor
     }
 
     /**
-     * Start a process and return at once.
+     * Starts a process without waiting for readiness.
      *
-     * @param spec of the process.
      * @throws CommandFailure if the program cannot be run.
      */
     public void start(final ProcessSpec spec)
@@ -108,7 +91,7 @@ public final class Supervisor
 
     private void spawn(final ProcessSpec spec)
     {
-        // A session of its own: neither Ctrl-C in this terminal nor its closing reaches the process.
+        // A new session shields the process from this terminal's Ctrl-C and hang-up.
         final List<String> command = new ArrayList<>();
         if (Programs.has("setsid"))
         {
@@ -136,11 +119,10 @@ public final class Supervisor
     }
 
     /**
-     * Wait until every one of the processes is ready.
+     * Waits until all the given processes, which this object started, are ready.
      *
-     * @param specs     of processes that were started here.
-     * @param timeoutMs for all of them together.
-     * @throws CommandFailure if one ends or the time is over; names the culprit and shows the end of its log.
+     * @param timeoutMs for all processes together.
+     * @throws CommandFailure if one exits or times out, with its name and the tail of its log.
      */
     public void awaitReady(final List<ProcessSpec> specs, final long timeoutMs)
     {
@@ -224,16 +206,13 @@ public final class Supervisor
         return NO_EXIT_CODE == code ? "" : " with exit code " + code;
     }
 
-    /**
-     * @param name of a process that has ended.
-     * @return its exit code, or {@link #NO_EXIT_CODE} if it was not started here.
-     */
+    /** The exit code of a terminated process, or {@link #NO_EXIT_CODE} if this object did not start it. */
     public int exitCode(final String name)
     {
         final Process child = children.get(name);
         try
         {
-            // The kernel calls a process ended a moment before this JVM has collected its exit code.
+            // The kernel reports the exit slightly before this JVM has reaped the child.
             final boolean collected = null != child && child.waitFor(EXIT_CODE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             return collected ? child.exitValue() : NO_EXIT_CODE;
         }
@@ -255,11 +234,9 @@ public final class Supervisor
     }
 
     /**
-     * Stop a process: SIGTERM, and SIGKILL when that does not help. Says nothing if it does not run.
+     * Stops a process with SIGTERM, or with SIGKILL after the timeout. Prints nothing if it is not running.
      *
-     * @param name      of the process.
-     * @param timeoutMs to wait for a clean end.
-     * @return true if it ended by itself or did not run; false if it had to be killed.
+     * @return false if it had to be killed.
      */
     public boolean stop(final String name, final long timeoutMs)
     {
@@ -272,12 +249,7 @@ public final class Supervisor
         return true;
     }
 
-    /**
-     * Ask a process to end (SIGTERM) and return at once.
-     *
-     * @param name of the process.
-     * @return false if it does not run.
-     */
+    /** Sends SIGTERM without waiting, and returns whether the process was running. */
     public boolean signal(final String name)
     {
         final OptionalLong pid = livePid(name);
@@ -285,11 +257,9 @@ public final class Supervisor
     }
 
     /**
-     * Wait for the end of a process that was signalled; kill it when the time is over.
+     * Waits for a signalled process to exit, and kills it after the timeout.
      *
-     * @param name      of the process.
-     * @param timeoutMs to wait for a clean end.
-     * @return true if it ended by itself; false if it had to be killed.
+     * @return false if it had to be killed.
      */
     public boolean awaitStopped(final String name, final long timeoutMs)
     {
@@ -314,10 +284,9 @@ public final class Supervisor
     }
 
     /**
-     * Kill a process (SIGKILL) and wait until it is gone. Its pid file stays, as after a crash.
+     * Sends SIGKILL and waits for the exit. The pid file stays, as after a crash.
      *
-     * @param name of the process.
-     * @return true if it ran.
+     * @return whether the process was running.
      */
     public boolean kill(final String name)
     {
@@ -336,9 +305,9 @@ public final class Supervisor
     }
 
     /**
-     * Stop what this object started, newest first.
+     * Stops the processes that this object started, newest first.
      *
-     * @param timeoutMs for each process.
+     * @param timeoutMs per process.
      */
     public void stopStarted(final long timeoutMs)
     {
@@ -353,9 +322,7 @@ public final class Supervisor
         names.forEach(this::forget);
     }
 
-    /**
-     * Let nothing more be started; whoever waits in {@link #awaitReady} fails.
-     */
+    /** Prevents further starts, and makes {@link #awaitReady} fail. */
     public void abort()
     {
         synchronized (startedHere)

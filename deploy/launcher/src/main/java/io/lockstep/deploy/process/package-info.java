@@ -1,4 +1,2 @@
-/**
- * Starts processes that outlive this one, watches them and stops them. Knows nothing of exchanges.
- */
+/** Starts, monitors and stops child processes. It knows nothing about the exchange. */
 package io.lockstep.deploy.process;

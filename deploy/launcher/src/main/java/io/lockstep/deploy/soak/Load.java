@@ -14,39 +14,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Orders for hours, at a rate that goes up and down as on a day of trading. SBE and HTTP take turns. A few orders go
- * over HTTP all the time, because an alert sees only what lasts. Call it from one thread.
+ * Generates the soak test's orders at a rate that varies like a trading day, alternating between SBE and HTTP. A low
+ * HTTP load runs throughout, because alerts fire only on sustained conditions. Not thread-safe.
  */
 public final class Load
 {
-    /** Parts of the highest rate, one after the other. */
+    /** Fractions of the peak rate, one per phase. */
     private static final double[] DAY = {0.1, 0.2, 0.4, 0.8, 1.0, 0.6, 0.4, 0.7, 0.9, 0.5, 0.3, 0.2};
-    /** Part of the highest rate that never stops. */
+    /** Fraction of the peak rate that the continuous background load uses. */
     private static final double STEADY = 0.1;
-    /** Each client has accounts of its own. */
+    /** Concurrent load clients use disjoint account ranges. */
     private static final long FIRST_ACCOUNT = 400_001;
     private static final long FIRST_STEADY_ACCOUNT = 500_001;
     private static final int REST_PERCENT = 20;
     private static final long LONGEST_PART_S = 300;
-    /** What a load client takes. */
+    /** The load client's maximum duration. */
     private static final long LONGEST_CLIENT_S = TimeUnit.DAYS.toSeconds(1);
     private static final long LEAST_PART_S = 10;
-    /** Enough trades for all that a gateway remembers, so that its memory stops growing. */
+    /** Enough orders to fill the gateway's bounded history, so that its heap stops growing. */
     private static final int FILL_ORDERS = 1_000_000;
     private static final int FILL_RATE = 1_000;
-    /** The report leaves out the first quarter. */
+    /** The fill takes at most a fifth of the run, which is within the first quarter that the report ignores. */
     private static final int FILL_SHARE = 5;
-    /** Beside the duration: to make accounts, and to wait for the last answers. */
+    /** Added to a client's timeout, for creating accounts and awaiting the last responses. */
     private static final long SPARE_MS = TimeUnit.MINUTES.toMillis(5);
 
     /**
-     * What one load client does.
+     * The parameters of one run of the load client.
      *
-     * @param transport      to the exchange.
-     * @param firstAccountId that it trades for.
-     * @param rate           in orders a second.
-     * @param durationS      for how long.
-     * @param restPercent    orders of a hundred that rest.
+     * @param rate in orders per second.
+     * @param restPercent percentage of orders that rest in the book.
      */
     private record Part(String transport, long firstAccountId, long rate, long durationS, int restPercent)
     {
@@ -65,10 +62,8 @@ public final class Load
     private final long highestRate;
 
     /**
-     * @param parts       of the exchange.
-     * @param progress    told of each part of the day.
-     * @param output      file to which the load client's results are added.
-     * @param highestRate in orders a second.
+     * @param output file to which the load clients' standard error is appended.
+     * @param highestRate in orders per second.
      */
     public Load(final ExchangeParts parts, final Progress progress, final Path output, final long highestRate)
     {
@@ -79,11 +74,10 @@ public final class Load
     }
 
     /**
-     * Send orders.
+     * Sends orders for the given duration.
      *
-     * @param durationS for how long.
-     * @param isFilling whether the gateway's memory is filled first.
-     * @return how many parts of the day had an order without an answer; the orders that never stop count as one.
+     * @param isFilling whether the gateway's history is filled first.
+     * @return the number of phases with an unanswered order; the background load counts as one phase.
      */
     public int run(final long durationS, final boolean isFilling)
     {

@@ -14,9 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * A Prometheus server that runs as long as an action. Stateless; any thread.
- */
+/** Runs a Prometheus server for the duration of an action. Stateless. */
 public final class Prometheus
 {
     private static final String PROGRAM = "prometheus";
@@ -26,9 +24,7 @@ public final class Prometheus
     {
     }
 
-    /**
-     * @throws CommandFailure that says how to install it, if it is missing.
-     */
+    /** @throws CommandFailure with installation advice, if Prometheus is not on the PATH. */
     public static void require()
     {
         if (!Programs.has(PROGRAM))
@@ -38,14 +34,10 @@ public final class Prometheus
     }
 
     /**
-     * Start a server, use it and stop it.
+     * Starts a server, runs the action and stops the server.
      *
-     * @param config of the server.
-     * @param data   folder that it keeps its figures in.
-     * @param log    of the server.
-     * @param action told where the server answers.
-     * @param <T>    type of its result.
-     * @return what the action returned.
+     * @param data the server's TSDB directory.
+     * @param action receives the server's base URL.
      */
     public static <T> T during(final Path config, final Path data, final Path log, final Function<URI, T> action)
     {

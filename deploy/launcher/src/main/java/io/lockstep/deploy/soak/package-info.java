@@ -1,4 +1,2 @@
-/**
- * Hours of trading on an exchange of its own, watched by Prometheus.
- */
+/** The soak test: hours of trading on a temporary exchange, monitored by Prometheus. */
 package io.lockstep.deploy.soak;
