@@ -5,8 +5,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Knows the threads of the node's agents. A thread that ends while the node runs is a failure, however it ended: an
- * error can end an agent without any hook being called, and the node would go on as half a node.
+ * Creates and tracks the threads of the node's agents. A thread that terminates while the node runs fails the node: an
+ * error can kill an agent without calling any termination hook, which would leave the node half running.
  */
 final class AgentWatch
 {
@@ -22,7 +22,7 @@ final class AgentWatch
         };
     }
 
-    /** Name of an agent whose thread has ended, or null. */
+    /** Returns the name of a terminated agent thread, or null. */
     String findEnded()
     {
         for (final Thread thread : threads)

@@ -18,10 +18,7 @@ import io.aeron.security.AuthorisationService;
 import io.lockstep.service.Principal;
 import io.lockstep.service.Role;
 
-/**
- * Nodes may do anything with an archive; bridges and gateways may find recordings and replay them, and nothing that
- * changes or ends one.
- */
+/** Authorises archive requests. Nodes have full access. Bridges and gateways may only list and replay recordings. */
 enum ArchiveAuthorisation implements AuthorisationService
 {
     INSTANCE;

@@ -20,18 +20,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Has a {@link SnapshotProcess} make this node's next snapshot, and enters it into Aeron's recording log when it is
- * whole and agrees with what the node itself came to. Until then nothing depends on it, so a crash at any moment leaves
- * the older snapshots and the log after them.
+ * Runs a {@link SnapshotProcess} to take this node's next snapshot, and appends the snapshot to Aeron's recording log
+ * once it is complete and matches the node's own state. A crash before that leaves the older snapshots and the log
+ * intact.
  * <p>
- * The result is an ordinary snapshot of Aeron Cluster. Restarts, backups, purging and gateways see no difference.
+ * The result is an ordinary Aeron Cluster snapshot, so restarts, backups, purging and gateways need no special case.
  */
 final class BackgroundSnapshot implements AutoCloseable
 {
     private static final long MARK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /**
-     * Commands go first, but a busy machine does not stop the snapshot. In a session of its own its priority counts
-     * against other nodes on the machine too. The program for that may be missing.
+     * Starts the process at low priority: commands come first, but a busy machine does not starve the snapshot. With
+     * setsid, if it is installed, the priority also applies relative to other nodes on the machine.
      */
     private static final String AT_LOW_PRIORITY =
         "exec $(command -v setsid) nice -n " + SnapshotProcess.NICENESS + " \"$@\"";
@@ -47,14 +47,7 @@ final class BackgroundSnapshot implements AutoCloseable
     private Process process;
     private boolean isClosed;
 
-    /**
-     * @param configuration   of the node.
-     * @param contexts        of it.
-     * @param status          of its service.
-     * @param eventDisk       that its events are forced to.
-     * @param consensusModule with the recording log.
-     * @param onFailure       called when there is no snapshot, but could be one if all nodes took it together.
-     */
+    /** @param onFailure called after a failure that a cluster-wide snapshot, which pauses trading, could avoid. */
     BackgroundSnapshot(
         final NodeConfiguration configuration,
         final NodeContexts contexts,
@@ -71,7 +64,7 @@ final class BackgroundSnapshot implements AutoCloseable
         this.onFailure = onFailure;
     }
 
-    /** Begin with a snapshot. False while the last one is being made. */
+    /** Starts a snapshot. Returns false while the previous one is still running. */
     synchronized boolean request()
     {
         if (isClosed || (null != thread && thread.isAlive()))
@@ -105,7 +98,7 @@ final class BackgroundSnapshot implements AutoCloseable
             {
                 NodeLog.LOG.warn("no snapshot was made in the background: {}", ex.getMessage());
                 status.onSnapshotFailed();
-                // What has no room on the disk now would have none while trading stands still.
+                // A cluster-wide snapshot would run out of disk space too.
                 if (!(ex instanceof SnapshotFailure))
                 {
                     onFailure.run();
@@ -129,7 +122,7 @@ final class BackgroundSnapshot implements AutoCloseable
         return status.mark();
     }
 
-    /** The log is replayed from the snapshot on, so the events before must be on the disk. */
+    /** A restart replays the log only from the snapshot, so all earlier events must be fsynced first. */
     private void awaitForcedEvents(final long eventPosition)
     {
         while (!eventDisk.isForced(eventPosition))
@@ -138,13 +131,13 @@ final class BackgroundSnapshot implements AutoCloseable
         }
     }
 
-    /** Returns the recordings of the consensus module's snapshot and of the service's. */
+    /** Returns two recording ids: the consensus module's snapshot, then the service's. */
     private List<Long> make(final SnapshotJob job) throws IOException, InterruptedException
     {
         final List<Long> recordings = new ArrayList<>();
         final List<String> messages = new ArrayList<>();
         final Process maker = start();
-        // The input stays open: its end tells the process that this node has ended.
+        // Standard input stays open: the child process exits on end of file, which means that this node has died.
         try (OutputStream input = maker.getOutputStream();
             BufferedReader output = maker.inputReader(StandardCharsets.UTF_8))
         {
@@ -172,7 +165,7 @@ final class BackgroundSnapshot implements AutoCloseable
         return recordings;
     }
 
-    /** A process that has ended already says why in its output. */
+    /** The write fails if the process has already exited. Its output then gives the reason. */
     private static void tell(final OutputStream input, final SnapshotJob job, final List<String> messages)
     {
         try
@@ -216,7 +209,7 @@ final class BackgroundSnapshot implements AutoCloseable
         }
     }
 
-    /** The older snapshots stay until {@link DiskPurge} finds two newer ones. */
+    /** Appends the snapshot to the recording log. {@link DiskPurge} deletes older snapshots later. */
     private void enter(final LogMark mark, final long consensusRecordingId, final long serviceRecordingId)
         throws InterruptedException
     {
@@ -225,7 +218,7 @@ final class BackgroundSnapshot implements AutoCloseable
         contexts.consensusTasks().run(() ->
         {
             final long termBasePosition = recordingLog.getTermEntry(term).termBaseLogPosition;
-            // As Aeron does: the service first, since a consensus module's entry makes the snapshot count.
+            // Aeron's order: the service first, because the consensus module's entry makes the snapshot valid.
             recordingLog.appendSnapshot(
                 serviceRecordingId, term, termBasePosition, mark.logPosition(), mark.timeNs(),
                 ClusteredServiceContainer.Configuration.SERVICE_ID_DEFAULT);

@@ -2,18 +2,13 @@ package io.lockstep.node;
 
 import org.agrona.concurrent.IdleStrategy;
 
-/**
- * Does something on an agent's thread, between two of its rounds.
- */
+/** An idle strategy that also runs a task on the agent's thread after each duty cycle. */
 final class BetweenRounds implements IdleStrategy
 {
     private final Runnable task;
     private final IdleStrategy idleStrategy;
 
-    /**
-     * @param task         that costs next to nothing when there is nothing to do.
-     * @param idleStrategy of the thread.
-     */
+    /** @param task must be very cheap when it has no work. */
     BetweenRounds(final Runnable task, final IdleStrategy idleStrategy)
     {
         this.task = task;

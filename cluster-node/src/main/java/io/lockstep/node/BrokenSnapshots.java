@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has a node start from the snapshot before the newest, when the disk has spoilt that one. The log after the older one
- * is still there, because {@link DiskPurge} keeps what the two newest need.
+ * Invalidates corrupt snapshots at start-up, so that the node recovers from the previous one. The log after that
+ * snapshot still exists, because {@link DiskPurge} keeps the log for the two newest snapshots.
  */
 final class BrokenSnapshots
 {
@@ -29,9 +29,7 @@ final class BrokenSnapshots
     {
     }
 
-    /**
-     * @param contexts of a node whose archive runs, and whose consensus module does not.
-     */
+    /** Call this while the archive runs and before the consensus module starts. */
     static void invalidate(final NodeContexts contexts)
     {
         if (!new File(contexts.clusterDir(), RecordingLog.RECORDING_LOG_FILE_NAME).exists())
@@ -70,7 +68,9 @@ final class BrokenSnapshots
             .allMatch((entry) -> isReadable(archive, entry.recordingId));
     }
 
-    /** Have the archive read all of a recording, and compare its checksums. A slow disk has spoilt nothing. */
+    /**
+     * Replays the whole recording, so that the archive verifies its checksums. A timeout is not corruption, and throws.
+     */
     private static boolean isReadable(final AeronArchive archive, final long recordingId)
     {
         final IdleStrategy idleStrategy = new BackoffIdleStrategy();

@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Compares this node's events with those of the others, by the marks in their chains. Equal commands make equal events,
- * so a node that differs has a fault in its memory, on its disk or in its software. When most nodes agree on something
- * else, this one stops. It also sees how far the others are in the log.
+ * Detects replica divergence by comparing this node's event chain hashes with those of its peers. The state machine is
+ * deterministic, so a difference means a memory, disk or software fault. This node stops if a majority agrees on
+ * another hash. The monitor also tracks the peers' log positions.
  * <p>
- * A node that cannot be reached is left out.
+ * Unreachable peers are ignored.
  */
 final class ChainWatch implements AutoCloseable
 {
@@ -25,7 +25,7 @@ final class ChainWatch implements AutoCloseable
     private final ChainMarks own;
     private final Runnable onDifference;
     private final Runnable onOdd;
-    /** By node; null for this one and for those that were not seen yet. */
+    /** Indexed by node id; null for this node and for peers that have not answered yet. */
     private final AtomicReferenceArray<Long> logPositions;
     private volatile long agreedEventSeq;
     private boolean isReported;
@@ -33,10 +33,9 @@ final class ChainWatch implements AutoCloseable
     private volatile boolean isClosed;
 
     /**
-     * @param configuration that names the others.
-     * @param own           marks of this node.
-     * @param onDifference  called for each mark at which another node differs, at each look.
-     * @param onOdd         called when this node must stop.
+     * @param own this node's chain hashes.
+     * @param onDifference called on every poll for each hash that differs from a peer's.
+     * @param onOdd called when this node must stop.
      */
     ChainWatch(
         final NodeConfiguration configuration, final ChainMarks own, final Runnable onDifference, final Runnable onOdd)
@@ -57,19 +56,19 @@ final class ChainWatch implements AutoCloseable
         }
     }
 
-    /** Last event up to which all nodes are known to agree. */
+    /** The last event up to which all nodes are known to agree. */
     long agreedEventSeq()
     {
         return agreedEventSeq;
     }
 
-    /** Whether this node must stop because most others agree on something else. */
+    /** Whether this node must stop because a majority agrees on another hash. */
     boolean isOdd()
     {
         return isOdd;
     }
 
-    /** Lowest place in the log where another node was seen last; 0 while one was never seen. */
+    /** The lowest log position last reported by a peer; 0 until every peer has answered once. */
     long slowestLogPosition()
     {
         long slowest = Long.MAX_VALUE;
@@ -104,9 +103,7 @@ final class ChainWatch implements AutoCloseable
         }
     }
 
-    /**
-     * @param others marks of each other node, empty for one that does not answer.
-     */
+    /** @param others each peer's hashes by eventSeq; empty for a peer that does not answer. */
     void compare(final Map<Integer, Map<Long, Long>> others)
     {
         for (final Map.Entry<Long, Long> mark : own.after(agreedEventSeq).entrySet())

@@ -10,9 +10,9 @@ import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets in who answers a fresh nonce with the right HMAC. Whoever names an unknown principal is challenged all the same,
- * so that names cannot be found out. Nothing blocks, because this runs on the thread of the consensus module or of the
- * archive; what is remembered of a session that never answers is forgotten.
+ * Challenge-response authentication: the client must return the HMAC of a fresh nonce. Unknown principals are
+ * challenged too, so that names cannot be enumerated. It runs on the consensus module's or the archive's thread and
+ * never blocks. Unanswered challenges are evicted when the table is full.
  */
 final class ChallengeAuthenticator implements Authenticator
 {

@@ -7,9 +7,7 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * The answer that proves a secret without sending it: HMAC-SHA256 of the nonce. Safe for use by any thread.
- */
+/** The client side of challenge-response authentication: answers a nonce with its HMAC-SHA256. Thread-safe. */
 public final class ChallengeResponse implements CredentialsSupplier
 {
     private static final String ALGORITHM = "HmacSHA256";
@@ -17,10 +15,6 @@ public final class ChallengeResponse implements CredentialsSupplier
     private final String principalId;
     private final byte[] secret;
 
-    /**
-     * @param principalId who connects.
-     * @param secret      that proves it.
-     */
     public ChallengeResponse(final String principalId, final byte[] secret)
     {
         this.principalId = principalId;

@@ -7,7 +7,8 @@ import io.lockstep.service.Principal;
 import io.lockstep.service.Role;
 
 /**
- * What a connection may ask of the consensus module itself: administrators a snapshot, nodes what backups ask.
+ * Authorises requests to the consensus module. Nodes have full access, which backups need. Administrators may send
+ * admin requests, such as for a snapshot.
  */
 enum ClusterAuthorisation implements AuthorisationService
 {

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Runs short tasks on the consensus module's thread, between two of its rounds. Only that thread may change Aeron's
- * recording log, which it holds in memory too. Any thread may give a task, one at a time.
+ * Runs short tasks on the consensus module's thread between duty cycles. Only that thread may modify Aeron's recording
+ * log, because it caches the log in memory. Any thread may submit a task, but only one at a time.
  */
 final class ConsensusTasks
 {
@@ -18,10 +18,7 @@ final class ConsensusTasks
 
     private final AtomicReference<FutureTask<Void>> next = new AtomicReference<>();
 
-    /**
-     * @param idleStrategy of the consensus module's thread.
-     * @return the same, which runs tasks first.
-     */
+    /** Wraps the consensus module's idle strategy so that it runs the pending task first. */
     IdleStrategy runWith(final IdleStrategy idleStrategy)
     {
         return new BetweenRounds(this::runNext, idleStrategy);
@@ -29,7 +26,7 @@ final class ConsensusTasks
 
     private void runNext()
     {
-        // Read before it is written, since there is nearly never a task.
+        // Read before the atomic write, because there is rarely a task.
         if (null != next.get())
         {
             final FutureTask<Void> task = next.getAndSet(null);
@@ -41,10 +38,9 @@ final class ConsensusTasks
     }
 
     /**
-     * Run a task and wait for it.
+     * Runs a short task and waits for it to complete.
      *
-     * @param action that takes next to no time.
-     * @throws IllegalStateException when it failed, or the thread does not run.
+     * @throws IllegalStateException if the task fails or the consensus module does not run it in time.
      */
     void run(final Runnable action) throws InterruptedException
     {
@@ -56,7 +52,7 @@ final class ConsensusTasks
         }
         catch (final TimeoutException ex)
         {
-            // If it has begun after all, it comes to its end, and what it did stands.
+            // Cancellation fails only if the task has completed meanwhile, and then its effect stands.
             if (task.cancel(false))
             {
                 throw new IllegalStateException("the consensus module does not answer", ex);

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * One node at a time on a data folder. The operating system lets go of the lock when the process ends, however it ends.
+ * An exclusive file lock that allows one node per data directory. The operating system releases it when the process
+ * exits, even after a crash.
  */
 final class DataDirLock implements AutoCloseable
 {

@@ -22,8 +22,9 @@ import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
 
 /**
- * Drops datagrams in which a frame or a request claims more bytes than it has. Aeron checks neither. Cluster and
- * Archive allocate the claimed length before they authenticate the sender, and a claim of 2 GB ends the node.
+ * A receive endpoint that drops datagrams in which a frame or a request declares more bytes than it contains. Aeron
+ * checks neither. Cluster and Archive allocate the declared length before they authenticate the sender, so a length of
+ * 2 GB kills the node.
  */
 final class DatagramGuard extends SelectedReceiveEndpoint
 {
@@ -84,7 +85,7 @@ final class DatagramGuard extends SelectedReceiveEndpoint
         return super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
     }
 
-    /** Whether a datagram is a heartbeat, or consists of whole frames whose requests have the bytes that they claim. */
+    /** Whether a datagram is a heartbeat, or consists of complete frames whose requests have valid lengths. */
     static boolean isSound(final int streamId, final DirectBuffer buffer, final int length)
     {
         if (length < HEADER_LENGTH)
@@ -134,7 +135,7 @@ final class DatagramGuard extends SelectedReceiveEndpoint
     {
         if (begin + MessageHeaderDecoder.ENCODED_LENGTH > end)
         {
-            // A decoder would take the missing part of the header from the next frame.
+            // A decoder would read the rest of the header from the next frame.
             return false;
         }
         final boolean isArchive = ARCHIVE_STREAM_ID == streamId;

@@ -3,8 +3,8 @@ package io.lockstep.node;
 import io.aeron.cluster.TimerService;
 
 /**
- * The cluster's timers, with the deadline at which the leader's consensus module has to wake. It knows the timer that
- * was scheduled last, and the exchange has only one. Used by the consensus module's thread.
+ * Wraps the cluster's timer service to expose the deadline at which the leader's consensus module must wake. It tracks
+ * only the most recently scheduled timer, because the exchange has just one. Confined to the consensus module's thread.
  */
 final class DeadlineTimerService implements TimerService
 {

@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Deletes what no node needs any more: the log below the two newest snapshots and below the place where the slowest
- * member was seen last, older snapshots, and {@linkplain EventPurge events}. A member that was away finds the rest of
- * the log that it missed.
+ * Frees disk space in the background. It deletes snapshots older than the two newest, {@linkplain EventPurge expired
+ * events}, and the log before both those snapshots and the slowest member's last known position. A member that was
+ * offline can therefore still catch up.
  */
 final class DiskPurge implements AutoCloseable
 {
@@ -33,11 +33,8 @@ final class DiskPurge implements AutoCloseable
     private volatile boolean isClosed;
 
     /**
-     * @param clusterDir      of the node.
-     * @param archiveContext  for a connection with the node's own archive.
-     * @param slowestMember   lowest log position of all other members.
-     * @param events          that are deleted too.
-     * @param failedSnapshots that are deleted first.
+     * @param archiveContext connects to the node's own archive.
+     * @param slowestMember supplies the lowest log position of the other members.
      */
     DiskPurge(
         final File clusterDir,
@@ -133,7 +130,7 @@ final class DiskPurge implements AutoCloseable
         }
     }
 
-    /** Position of the oldest snapshot that is kept; 0 when there are fewer than are kept. */
+    /** The log position of the oldest retained snapshot; 0 while there are too few snapshots. */
     private static long oldestKept(final List<RecordingLog.Entry> entries)
     {
         final long[] positions = entries.stream()
@@ -148,7 +145,7 @@ final class DiskPurge implements AutoCloseable
         return RecordingLog.ENTRY_TYPE_SNAPSHOT == entry.type;
     }
 
-    /** Waits for what has begun. A client of the archive that outlives the media driver ends the process. */
+    /** Waits for a running purge, because an archive client that outlives the media driver terminates the process. */
     @Override
     public void close()
     {

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Deletes recorded events that are older than the operator wants to keep them, file by file. It leaves those that the
- * bridge has not stored yet, and those that a restart may need. Single-threaded.
+ * Deletes segment files of recorded events after the retention period. It keeps events that the bridge has not stored
+ * yet and events that a restart may need. Single-threaded.
  */
 final class EventPurge
 {
@@ -26,16 +26,14 @@ final class EventPurge
     private final Duration retention;
     private long nextLookNs = System.nanoTime();
 
-    /** What the archive says of a recording of the event stream. */
+    /** The archive's descriptor of one recording of the event stream. */
     private record Recording(long id, long startPosition, long stopPosition, int segmentLength)
     {
     }
 
     /**
-     * @param archiveDir       of the node.
-     * @param archiveContext   for a connection with the node's own archive.
-     * @param unneededPosition of the event stream, below which nobody needs events.
-     * @param retention        after which events may be deleted.
+     * @param archiveContext connects to the node's own archive.
+     * @param unneededPosition supplies the stream position below which events may be deleted.
      */
     EventPurge(
         final File archiveDir,
@@ -49,7 +47,7 @@ final class EventPurge
         this.retention = retention;
     }
 
-    /** Delete what is old enough. Most calls come before the next look is due, and do nothing. */
+    /** Deletes expired segments. Returns at once unless the next check is due. */
     void purge()
     {
         final long position = unneededPosition.getAsLong();
@@ -90,7 +88,7 @@ final class EventPurge
         if (AeronArchive.NULL_POSITION != recording.stopPosition && recording.stopPosition <= position &&
             isOld(recording.id, kept))
         {
-            // The node began another recording later, so this one grows no more.
+            // This recording has stopped and a later one continues the stream.
             archive.purgeRecording(recording.id);
         }
         else if (kept > first)
@@ -100,7 +98,7 @@ final class EventPurge
         }
     }
 
-    /** Also true of a file that is gone. */
+    /** Also true for a missing file. */
     private boolean isOld(final long recordingId, final long position)
     {
         final File file = new File(archiveDir, recordingId + "-" + position + ".rec");

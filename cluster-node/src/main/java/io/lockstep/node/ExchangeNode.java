@@ -19,15 +19,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One node of the cluster: media driver, archive, consensus module and exchange service in this JVM.
+ * One cluster node: media driver, archive, consensus module and exchange service in one JVM.
  * <p>
- * Runs until {@link #close()}, or until one of its agents ends by itself, which is a failure of the whole node. Methods
- * may be called by any thread, {@link #close()} by one.
+ * It runs until {@link #close()} or until an agent terminates, which fails the whole node. Any thread may call its
+ * methods, but only one may call {@link #close()}.
  */
 public final class ExchangeNode implements AutoCloseable
 {
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(1);
-    /** The others look once a second, and each of them may have to wait for the other. */
+    /** How long a diverged node keeps serving its hashes. Peers poll once a second, and a poll may time out. */
     private static final long SHOW_DIFFERENCE_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long WATCH_INTERVAL_MS = 100;
 
@@ -110,24 +110,16 @@ public final class ExchangeNode implements AutoCloseable
     }
 
     /**
-     * Start a node. It joins the cluster in the background: see {@link #isReady()}.
+     * Starts a node, which joins the cluster in the background: see {@link #isReady()}.
      *
-     * @param configuration of it.
-     * @return the running node.
-     * @throws ConfigurationException when the principals cannot be read.
+     * @throws ConfigurationException if the principals file cannot be read.
      */
     public static ExchangeNode launch(final NodeConfiguration configuration)
     {
         return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new);
     }
 
-    /**
-     * Start a node with a service made for it.
-     *
-     * @param configuration of it.
-     * @param service       that makes the service.
-     * @return the running node.
-     */
+    /** Starts a node with a custom service. */
     public static ExchangeNode launch(
         final NodeConfiguration configuration, final Function<NodeStatus, ? extends ClusteredService> service)
     {
@@ -143,7 +135,7 @@ public final class ExchangeNode implements AutoCloseable
             return new SnapshotSchedule(
                 intervalNs, wish::take, this::isLeader, snapshots::ageNs, counters::requestSnapshot);
         }
-        // Later nodes begin earlier, so that they seldom make snapshots at the same time.
+        // Stagger the nodes by id, so that they rarely take snapshots at the same time.
         final long earlierNs = intervalNs / 4 * configuration.nodeId() / configuration.members().size();
         return new SnapshotSchedule(
             intervalNs - earlierNs, wish::take, status::isStarted, snapshots::ageNs, backgroundSnapshot::request);
@@ -201,66 +193,49 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
-    /**
-     * @return whether the node has stopped being one, and only waits to be closed.
-     */
+    /** Whether the node has failed and must be closed. */
     public boolean hasFailed()
     {
         return 0 == failed.getCount();
     }
 
-    /**
-     * @return how far its service is.
-     */
     public NodeStatus status()
     {
         return status;
     }
 
-    /**
-     * @return what it is in the cluster; CANDIDATE while an election runs.
-     */
+    /** The node's Raft role; CANDIDATE during an election. */
     public Cluster.Role role()
     {
         return counters.role();
     }
 
-    /**
-     * @return whether it takes part in the cluster.
-     */
+    /** Whether the service has started and no election is in progress. */
     public boolean isReady()
     {
         return status.isStarted() && counters.isElectionClosed();
     }
 
-    /**
-     * @return snapshots taken since it started.
-     */
+    /** The number of snapshots taken since the node started. */
     public long snapshotCount()
     {
         return counters.snapshotCount();
     }
 
-    /**
-     * @return port that status is served on.
-     */
     public int httpPort()
     {
         return statusServer.port();
     }
 
-    /**
-     * @return as it was started with.
-     */
     public NodeConfiguration configuration()
     {
         return configuration;
     }
 
     /**
-     * Stop in the order that costs the cluster least: a leader first gives up its consensus module, and lingers so that
-     * the others see the end of its log and need not wait for a timeout. A node that differs from the others shows them
-     * its hashes a little longer, so that they can raise an alarm.
+     * Shuts down gracefully. A leader closes its consensus module first and lingers, so that the followers see the end
+     * of its log and start an election without a timeout. A diverged node serves its hashes a little longer, so that
+     * its peers can raise an alert.
      */
     @Override
     public void close()
@@ -297,9 +272,7 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
-    /**
-     * Stop at once and in no order that is kind to anybody.
-     */
+    /** Stops at once, without a graceful shutdown, as a crash would. */
     public void abort()
     {
         isClosing = true;
@@ -307,7 +280,7 @@ public final class ExchangeNode implements AutoCloseable
         statusServer.onStopping();
         CloseHelper.quietCloseAll(peerWatch, chainWatch, diskPurge, snapshotSchedule, backgroundSnapshot);
         CloseHelper.quietClose(eventDisk);
-        // The port is gone as soon as the others hear no more, as it is when a process is killed.
+        // Close the HTTP port right after the driver, as happens when a process is killed.
         CloseHelper.quietCloseAll(mediaDriver, statusServer, archive, container, consensusModule, lock);
     }
 
@@ -318,8 +291,8 @@ public final class ExchangeNode implements AutoCloseable
     }
 
     /**
-     * Run a node until the process is told to end (exit code 0) or the node fails (1). Configuration that cannot be
-     * used is told on standard error (2).
+     * Runs a node until SIGTERM (exit code 0) or a failure (1). Invalid configuration is reported on standard error
+     * (2).
      *
      * @param args the configuration file, or {@code --help}.
      */

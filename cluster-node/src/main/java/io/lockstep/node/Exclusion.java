@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Keeps a node away that differed from the others, by a file in its data folder. A service manager would start it again
- * and again, and it could come to lead.
+ * Quarantines a diverged node with a marker file in its data directory. Otherwise a service manager would keep
+ * restarting the node, and it could become leader.
  */
 final class Exclusion
 {
@@ -28,10 +28,7 @@ final class Exclusion
         }
     }
 
-    /**
-     * @param dataDir of a node that is to start.
-     * @throws ConfigurationException when it is excluded.
-     */
+    /** @throws ConfigurationException if the data directory is quarantined. */
     static void check(final Path dataDir)
     {
         if (Files.exists(dataDir.resolve(FILE)))

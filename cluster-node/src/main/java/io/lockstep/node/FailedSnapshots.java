@@ -7,19 +7,13 @@ import io.lockstep.service.NodeStatus;
 
 import java.util.function.Supplier;
 
-/**
- * Deletes what was written of a snapshot before its disk had no more room. Nobody starts from it, and the log needs the
- * room.
- */
+/** Deletes the partial recording of a snapshot that ran out of disk space, to free that space for the log. */
 final class FailedSnapshots
 {
     private final NodeStatus status;
     private final Supplier<AeronArchive.Context> archiveContext;
 
-    /**
-     * @param status         that knows of them.
-     * @param archiveContext for a connection with the node's own archive.
-     */
+    /** @param archiveContext connects to the node's own archive. */
     FailedSnapshots(final NodeStatus status, final Supplier<AeronArchive.Context> archiveContext)
     {
         this.status = status;
@@ -35,7 +29,7 @@ final class FailedSnapshots
         }
         try (AeronArchive archive = AeronArchive.connect(archiveContext.get()))
         {
-            // Session ids come again after a restart, and the newest recording is the one that was broken off.
+            // Session ids repeat after a restart. The newest matching recording is the aborted one.
             final long[] newest = {Aeron.NULL_VALUE};
             archive.listRecordings(0, Integer.MAX_VALUE, (controlSessionId, correlationId, recordingId, startTimestamp,
                 stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength,

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whether the machine, or the container, has room for a second process as large as this one. Files of Linux say so;
- * where there are none, nothing is refused.
+ * Checks that the machine or container has enough free memory for a second process of this size. It reads Linux's /proc
+ * and cgroup files; without them the check passes.
  */
 final class FreeMemory
 {
@@ -22,7 +22,7 @@ final class FreeMemory
     {
     }
 
-    /** Refuses when a copy of this process would not fit. */
+    /** Throws if a copy of this process would not fit in memory. */
     static void requireRoomForACopy()
     {
         requireRoom(
@@ -40,7 +40,7 @@ final class FreeMemory
         }
     }
 
-    /** What is left of the limit of the container; pages of files count as free. */
+    /** Bytes left under the cgroup's memory limit. The page cache counts as free. */
     private static long container()
     {
         final long limit = number(CONTAINER.resolve("memory.max"), "(\\d+)", Long.MAX_VALUE);

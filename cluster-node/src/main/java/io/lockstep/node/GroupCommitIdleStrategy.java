@@ -5,17 +5,15 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Pauses after every round, work or not, so that what arrives in the meantime is forced to disk together. For an
- * archive whose every recorded block is a write and a flush of the device: where several nodes share one disk, a flush
- * per command and recording is more than the device does in that time, and orders wait behind them.
+ * Group commit for the archive: pauses after every duty cycle, busy or not, so that one fsync covers all data that
+ * arrives meanwhile. When several nodes share a disk, one fsync per command and recording saturates the device and
+ * delays orders.
  */
 final class GroupCommitIdleStrategy implements IdleStrategy
 {
     private final long pauseNs;
 
-    /**
-     * @param pauseNs between two rounds, nanoseconds, positive.
-     */
+    /** @param pauseNs the pause between duty cycles; positive. */
     GroupCommitIdleStrategy(final long pauseNs)
     {
         this.pauseNs = pauseNs;

@@ -8,29 +8,26 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * What an agent's thread does when it finds no work.
- */
+/** Selects the idle strategy of the node's agent threads. */
 public enum IdleMode
 {
-    /** Sleeps until a socket or another thread of the node has work for it: see {@link NodeWakeups}. */
+    /** Sleeps until a socket or another thread signals work: see {@link NodeWakeups}. */
     BACKOFF,
     /** Polls once a millisecond. */
     PARK,
-    /** Gives the core away and looks again: a core per agent, more or less. */
+    /** Yields between polls; needs about one core per agent. */
     YIELD,
-    /** Never lets go: isolated cores. */
+    /** Busy-spins; needs isolated cores. */
     SPIN;
 
     private static final long GROUP_COMMIT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
-     * Where many nodes share few cores and a disk, and every block is forced to it, a parking archive gathers blocks.
+     * Returns the archive's idle strategy. A parking archive that fsyncs every block uses group commit, which suits
+     * many nodes on few cores and one disk.
      *
-     * @param profile of durability.
-     * @param waking  supplies the strategy of {@link #BACKOFF}.
-     * @return the strategy of the archive's thread.
+     * @param waking supplies the strategy for {@link #BACKOFF}.
      */
     IdleStrategy archiveStrategy(final Profile profile, final Supplier<IdleStrategy> waking)
     {
@@ -38,10 +35,7 @@ public enum IdleMode
             new GroupCommitIdleStrategy(GROUP_COMMIT_PAUSE_NS) : strategy(waking);
     }
 
-    /**
-     * @param waking supplies the strategy of {@link #BACKOFF}.
-     * @return the strategy of one agent's thread.
-     */
+    /** @param waking supplies the strategy for {@link #BACKOFF}. */
     IdleStrategy strategy(final Supplier<IdleStrategy> waking)
     {
         return switch (this)

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Connections of other nodes that stay open until this process ends. The operating system then closes them, however the
- * process ended, and {@link PeerWatch} on the other side knows at once. Thread safe.
+ * Holds HTTP connections from peers open for the life of this process. The operating system closes them when the
+ * process exits, even after a crash, so each peer's {@link PeerWatch} detects the exit at once. Thread-safe.
  */
 final class Lifelines
 {
-    /** This node takes part no more, and its process goes on for a moment. Earlier releases read over it. */
+    /** Sent when this node has left the cluster but its process is still running. Older releases ignore it. */
     static final int RETIRED = '!';
     static final int ALIVE = '\n';
     private static final int MAX_COUNT = 100;
@@ -36,14 +36,14 @@ final class Lifelines
         }
     }
 
-    /** Tell the others now what they would notice when the process ends. */
+    /** Notifies the peers that this node has left the cluster, ahead of the process's exit. */
     synchronized void retire()
     {
         isRetired = true;
         open.removeIf((other) -> !canWrite(other, RETIRED));
     }
 
-    /** Writing fails when the other side is gone. */
+    /** Writes one byte. Returns false if the peer has disconnected. */
     private static boolean canWrite(final HttpExchange exchange, final int value)
     {
         try

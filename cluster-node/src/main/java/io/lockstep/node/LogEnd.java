@@ -18,26 +18,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Ends the log of a leader that has ended. The others then elect at once, by the votes of those that are left. Without
- * that end they wait for a heartbeat, and for the vote of the dead node. A leader that stops in an orderly way ends its
- * log itself, but Aeron sends that end only every 100 ms.
+ * Injects an end-of-stream frame into the log of a dead leader, so that the followers start an election at once.
+ * Otherwise they wait for the heartbeat timeout and then for the dead node's vote. A leader that shuts down gracefully
+ * sends the frame itself, but Aeron does so only every 100 ms.
  * <p>
- * So this node sends itself the datagram that comes late or never. If the leader lives after all, an election costs a
- * moment and no data.
+ * Each node sends the frame to its own log endpoint. A false alarm costs a short election and loses no data.
  */
 final class LogEnd
 {
     private static final int LOG_STREAM_ID = ConsensusModule.Configuration.logStreamId();
-    /** What the leader sent last may still wait in a socket. */
+    /** Time to let the leader's last datagrams drain from the socket. */
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MAX_SETTLES = 100;
-    /** A leader that stops in an orderly way still sends again what was lost. */
+    /** Waits allowed for a gap to fill: a leader that shuts down gracefully still retransmits. */
     private static final int MAX_SETTLES_OF_LOSS = 5;
 
     private final NodeConfiguration.Member self;
     private volatile Log log;
 
-    /** Geometry of the log that was begun last. */
+    /** The stream parameters of the most recent log. */
     private record Log(int sessionId, int initialTermId, int termLength)
     {
     }
@@ -47,7 +46,7 @@ final class LogEnd
         this.self = self;
     }
 
-    /** A stream begins. Called by the media driver. */
+    /** Called by the media driver for each setup frame. */
     void onSetup(final SetupFlyweight setup)
     {
         if (LOG_STREAM_ID == setup.streamId())
@@ -57,10 +56,10 @@ final class LogEnd
     }
 
     /**
-     * End the log that this node receives.
+     * Ends the log stream that this node receives.
      *
-     * @param logSessionId that the leader gave it.
-     * @param counters     of this node's media driver.
+     * @param logSessionId the session id of the leader's log publication.
+     * @param counters the counters of this node's media driver.
      */
     void send(final int logSessionId, final CountersReader counters)
     {
@@ -98,7 +97,7 @@ final class LogEnd
                 break;
             }
         }
-        // What is still missing comes no more, and the log ends before it.
+        // A remaining gap will not be filled, so the log ends before it.
         return position(AeronCounters.DRIVER_RECEIVER_POS_TYPE_ID, logSessionId, counters);
     }
 

@@ -16,22 +16,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Repeats the datagram that a new leader's log begins with. The others open their sockets a moment after it was sent,
- * and Aeron sends the next one only after 100 ms, while nobody trades. Used by the media driver's thread.
+ * Resends the setup frame of a new leader's log. Followers open their sockets just after the first one is sent, and
+ * Aeron repeats it only after 100 ms, during which trading is stalled. Confined to the media driver's thread.
  */
 final class LogSetup
 {
     private static final int LOG_STREAM_ID = ConsensusModule.Configuration.logStreamId();
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    /** Until then the others have joined, or an election takes longer for another reason. */
+    /** Resending stops after this time: the followers have joined, or the election is slow for another reason. */
     private static final long LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final LongSupplier monotonicNs;
     private final WakeupGroup wakeupGroup;
     private final SetupFlyweight seen = new SetupFlyweight();
-    /** Of the log that this node began last. */
+    /** The setup frame of this node's most recent log publication. */
     private final SetupFlyweight datagram = new SetupFlyweight(ByteBuffer.allocateDirect(SetupFlyweight.HEADER_LENGTH));
-    /** Null while there is nothing to repeat. */
+    /** Null while there is no frame to resend. */
     private Endpoint endpoint;
     private long begunAtNs;
     private long sentAtNs;
@@ -48,10 +48,7 @@ final class LogSetup
         return new Endpoint(channel, status, context);
     }
 
-    /**
-     * @param idleStrategy of the media driver's thread.
-     * @return the same, which repeats first.
-     */
+    /** Wraps the media driver's idle strategy so that it resends the frame when due. */
     IdleStrategy runWith(final IdleStrategy idleStrategy)
     {
         return new BetweenRounds(this::repeat, idleStrategy);
@@ -87,7 +84,7 @@ final class LogSetup
         }
     }
 
-    /** Sends to the others, and sees what it sends. */
+    /** A send endpoint that intercepts outgoing setup frames. */
     private final class Endpoint extends SelectedSendEndpoint
     {
         Endpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context)
@@ -98,7 +95,7 @@ final class LogSetup
         @Override
         public int send(final ByteBuffer buffer)
         {
-            // Data has other lengths, so it costs one comparison.
+            // Data frames never have this length, so they pay only for this comparison.
             if (SetupFlyweight.HEADER_LENGTH == buffer.remaining())
             {
                 onSend(this, buffer);

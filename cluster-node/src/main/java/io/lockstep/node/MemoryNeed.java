@@ -8,22 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much memory the state of the exchange may come to need. All nodes hold the same state, so all run out of memory
- * at the same place of the log, and again whenever they replay it. An operator must know that at the start.
+ * Estimates the memory that the exchange state may need, so that the node can warn at start-up. All nodes hold the same
+ * state, so they all run out of memory at the same log position, and again on every replay.
  * <p>
- * The records lie outside of the heap, and the tables that find them lie in it. Bytes of one of each are measured, with
- * tables at their fullest and each order at a price far from all others; a test measures again.
+ * Records are off-heap and their indexes are on the heap. The sizes per item were measured with indexes at their
+ * highest load and each order at a sparse price level; a test repeats the measurement.
  *
- * @param heapBytes   in the heap.
- * @param recordBytes outside of it.
+ * @param heapBytes on-heap bytes.
+ * @param recordBytes off-heap bytes.
  */
 record MemoryNeed(long heapBytes, long recordBytes)
 {
     private static final long MEGABYTE = 1024 * 1024;
-    /** A JVM says that it has a little less than it was given: one survivor space is always empty. */
+    /** The JVM reports slightly less heap than -Xmx, because one survivor space is always empty. */
     private static final long REPORTED_PERCENT = 95;
 
-    /** What the state takes. */
+    /** The estimate for a state of the given size. */
     static MemoryNeed of(
         final long openOrders, final long endedOrders, final long accounts, final long balances, final long transfers)
     {
@@ -32,7 +32,7 @@ record MemoryNeed(long heapBytes, long recordBytes)
             openOrders * 768 + endedOrders * 256 + accounts * 128 + balances * 32);
     }
 
-    /** Whatever the core allows. */
+    /** The estimate for a state at all of the core's limits. */
     static MemoryNeed most()
     {
         return of(
@@ -44,13 +44,13 @@ record MemoryNeed(long heapBytes, long recordBytes)
             ExchangeLimits.MAX_TRANSFERS);
     }
 
-    /** The heap to set. A table that grows is there twice for a moment, and the collector needs room. */
+    /** The recommended heap size, with headroom for index resizing and garbage collection. */
     long heapMegabytes()
     {
         return (heapBytes + heapBytes / 4) / MEGABYTE;
     }
 
-    /** What to say at the start of this process. */
+    /** The warnings to log when this process starts. */
     static List<String> warnings()
     {
         final OperatingSystemMXBean machine = (OperatingSystemMXBean)ManagementFactory.getOperatingSystemMXBean();
@@ -58,9 +58,8 @@ record MemoryNeed(long heapBytes, long recordBytes)
     }
 
     /**
-     * @param maxHeapBytes  of this process.
-     * @param machineBytes  of the machine or the container.
-     * @return empty when this need has room.
+     * @param machineBytes the memory of the machine or container.
+     * @return an empty list if the estimate fits.
      */
     List<String> warnings(final long maxHeapBytes, final long machineBytes)
     {

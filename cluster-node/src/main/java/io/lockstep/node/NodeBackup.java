@@ -15,8 +15,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * Copies the data of a running cluster into a folder, while trading goes on. Each node can be started with such a
- * folder as its {@code data.dir}.
+ * Takes an online backup of a running cluster into a directory. Any node can start with a copy of that directory as its
+ * {@code data.dir}.
  */
 public final class NodeBackup
 {
@@ -29,9 +29,9 @@ public final class NodeBackup
     }
 
     /**
-     * Make a backup. Ends with 0 when it is whole, 1 when it failed, 2 on wrong usage.
+     * Takes a backup. Exits with 0 on success, 1 on failure and 2 on a usage error.
      *
-     * @param args configuration file of any node, and the folder to make.
+     * @param args the configuration file of any node, and the target directory.
      */
     public static void main(final String[] args)
     {
@@ -60,12 +60,11 @@ public final class NodeBackup
     }
 
     /**
-     * Make a backup.
+     * Takes a backup.
      *
-     * @param node   configuration of any node of the cluster, on this machine.
-     * @param folder that is made, or is empty.
-     * @throws IOException            when the folder cannot be used.
-     * @throws ConfigurationException when it holds something.
+     * @param node the configuration of any cluster node on this machine.
+     * @param folder the target directory, created if missing.
+     * @throws ConfigurationException if the directory is not empty.
      */
     public static void run(final NodeConfiguration node, final Path folder) throws IOException
     {
@@ -96,7 +95,7 @@ public final class NodeBackup
         }
     }
 
-    /** The backup speaks with the nodes as one more member, which never joins. */
+    /** Configures the backup as an extra member that talks to the nodes but never joins the cluster. */
     private static NodeConfiguration asMember(final NodeConfiguration node, final Path folder)
     {
         final List<NodeConfiguration.Member> members = new ArrayList<>(node.members());

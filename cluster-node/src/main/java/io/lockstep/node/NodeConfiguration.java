@@ -16,22 +16,19 @@ import java.util.Properties;
 import java.util.function.Supplier;
 
 /**
- * One node's configuration, checked. Each member has a block of ports from its base: +1 archive, +2 ingress,
- * +3 consensus, +4 log, +5 catch-up, +6 HTTP by default.
+ * The validated configuration of one node. Each member has a block of ports above its base port: +1 archive, +2
+ * ingress, +3 consensus, +4 log, +5 catch-up, +6 HTTP by default.
  *
- * @param nodeId             place in the list of members.
- * @param members            of the cluster, by id.
- * @param dataDir            that archive and cluster files are in; one node's alone.
- * @param aeronDirectoryName of the media driver, on shared memory; one node's alone.
- * @param profile            what a crash of the machine may cost.
- * @param idleMode           of all agents.
- * @param groupCommit        interval in which the leader batches overlapping commands; zero for none.
- * @param datagramBytes      greatest datagram that the node sends; a log that exists keeps the size it was begun with.
- * @param httpHost           that liveness and status are served on.
- * @param httpPort           that they are served on; 0 for any.
- * @param principalsFile     who may connect.
- * @param upkeep             what the node does by itself to keep restarts short and its disk free.
- * @param peers              what the node expects of the others.
+ * @param nodeId this node's index in {@code members}.
+ * @param dataDir holds the archive and cluster files; exclusive to this node.
+ * @param aeronDirectoryName the media driver's directory, in shared memory; exclusive to this node.
+ * @param profile the durability profile.
+ * @param groupCommit interval in which the leader batches overlapping commands; zero for none.
+ * @param datagramBytes the MTU; an existing log keeps the MTU that it was created with.
+ * @param httpPort the status server's port; 0 for an ephemeral port.
+ * @param principalsFile lists the principals that may connect.
+ * @param upkeep the snapshot schedule and event retention.
+ * @param peers the start condition and the leader timeout.
  */
 public record NodeConfiguration(
     int nodeId,
@@ -48,7 +45,7 @@ public record NodeConfiguration(
     Upkeep upkeep,
     Peers peers)
 {
-    /** All keys of a node. */
+    /** All configuration keys of a node. */
     static final Settings KEYS = new Settings();
 
     private static final int MAX_PORT = 65_535;
@@ -103,25 +100,24 @@ public record NodeConfiguration(
         "or processor stalls for causes elections without need. An ended process is noticed at once");
 
     /**
-     * What a node expects of the others.
+     * Settings that concern the other nodes.
      *
-     * @param required      how many must run before this one starts as a process, see {@link StartGate}.
-     * @param leaderTimeout time without a word from the leader after which another one is elected.
+     * @param required the number of peers that must be running before this node's process joins, see {@link StartGate}.
+     * @param leaderTimeout the leader heartbeat timeout, after which an election starts.
      */
     public record Peers(int required, Duration leaderTimeout)
     {
     }
 
     /**
-     * What a node does by itself.
+     * Settings for automatic snapshots and event retention.
      *
-     * @param snapshotInterval after which the next snapshot is taken; zero for never.
-     * @param snapshotMode     how that is done.
-     * @param eventRetention   after which recorded events may be deleted; {@link #FOR_EVER} for never.
+     * @param snapshotInterval the time between snapshots; zero disables them.
+     * @param eventRetention the age at which recorded events may be deleted; {@link #FOR_EVER} keeps them.
      */
     public record Upkeep(Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention)
     {
-        /** Longer than any event is old. */
+        /** Sentinel: events are never deleted. */
         public static final Duration FOR_EVER = Duration.ofDays(Long.MAX_VALUE / Duration.ofDays(1).toSeconds());
         /** Takes no snapshots and deletes no events. */
         public static final Upkeep NONE = new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER);
@@ -137,24 +133,18 @@ public record NodeConfiguration(
     }
 
     /**
-     * A member of the cluster.
+     * The address of a cluster member.
      *
-     * @param host     name or address.
-     * @param basePort first of its block of ports.
+     * @param basePort the first port of its block.
      */
     public record Member(String host, int basePort)
     {
-        /**
-         * @return endpoint that its archive is controlled on.
-         */
+        /** The archive's control endpoint. */
         public String archiveEndpoint()
         {
             return endpoint(1);
         }
 
-        /**
-         * @return endpoint that clients send to.
-         */
         public String ingressEndpoint()
         {
             return endpoint(2);
@@ -187,20 +177,16 @@ public record NodeConfiguration(
     }
 
     /**
-     * @param file of Java properties.
-     * @return the configuration.
-     * @throws ConfigurationException when a key is unknown, missing or breaks its rule.
+     * Reads a Java properties file.
+     *
+     * @throws ConfigurationException if a key is unknown, missing or invalid.
      */
     public static NodeConfiguration read(final Path file)
     {
         return of(() -> KEYS.read(file));
     }
 
-    /**
-     * @param properties by the keys of the help.
-     * @return the configuration.
-     * @throws ConfigurationException when a key is unknown, missing or breaks its rule.
-     */
+    /** @throws ConfigurationException if a key is unknown, missing or invalid. */
     public static NodeConfiguration of(final Properties properties)
     {
         return of(() -> KEYS.of(properties));
@@ -250,7 +236,7 @@ public record NodeConfiguration(
                 Duration.ofMillis(values.get(LEADER_TIMEOUT))));
     }
 
-    /** Null when the text is no length that Aeron can send. */
+    /** Returns null if the text is not a valid Aeron MTU. */
     private static Long datagramBytes(final String text)
     {
         final Long bytes = Rule.number(1_408, 65_504, "bytes").parse(text);
@@ -288,17 +274,13 @@ public record NodeConfiguration(
         return List.copyOf(members);
     }
 
-    /**
-     * @return this node's own place.
-     */
+    /** This node's entry in the member list. */
     public Member self()
     {
         return members.get(nodeId);
     }
 
-    /**
-     * @return members as Aeron Cluster wants them.
-     */
+    /** The member list in Aeron Cluster's format. */
     String clusterMembers()
     {
         final StringBuilder text = new StringBuilder();

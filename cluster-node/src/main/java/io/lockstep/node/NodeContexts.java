@@ -32,17 +32,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Aeron's settings for one node, all that matter in one place. The two sync levels are written out because each has a
- * default of its own that loses votes or data; the two checksums because a page that was not written reads as zeros.
+ * Builds the Aeron contexts of one node. Both sync levels are set explicitly, because their defaults can lose votes or
+ * data. Both checksums are enabled, because an unwritten page reads as zeros.
  * <p>
- * Mark files live with the media driver's files: whoever holds the lock of the data folder is the only node on it, so
- * a node that was killed need not wait for the marks of its former self to grow old.
+ * Mark files are kept in the media driver's directory, which is deleted on start. The data directory lock already
+ * excludes a second node, so a killed node can restart without waiting for its old mark files to time out.
  */
 final class NodeContexts
 {
     static final String ARCHIVE_FOLDER = "archive";
 
-    /** What Aeron says of a snapshot's recording that has ended before the snapshot. */
+    /** Matches Aeron's error messages for a recording that stopped before its snapshot was complete. */
     private static final Pattern BROKEN_RECORDING =
         Pattern.compile("recording stopped unexpectedly|publication is (not connected|closed)");
     private static final int LOG_TERM_LENGTH = 16 * 1024 * 1024;
@@ -53,8 +53,8 @@ final class NodeContexts
     private static final int MAX_REPLAYS = 40;
     private static final int ERROR_BUFFER_LENGTH = 1024 * 1024;
     /**
-     * A node's own archive answers at once, except while the machine has too much to do, as at a start. Aeron's 5 s end
-     * the node then.
+     * The local archive can be slow on an overloaded machine, as at start-up. Aeron's default timeout would then stop
+     * the node.
      */
     private static final long ARCHIVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -184,7 +184,7 @@ final class NodeContexts
             .maxConcurrentReplays(MAX_REPLAYS)
             .connectTimeoutNs(ARCHIVE_TIMEOUT_NS)
             .errorBufferLength(ERROR_BUFFER_LENGTH)
-            // Aeron ends a node that is refused a recording. A snapshot sees to it itself that the log has room.
+            // Aeron stops a node whose recording is rejected for low space. Snapshots check the free space themselves.
             .lowStorageSpaceThreshold(0)
             .errorHandler(errorHandler);
     }
@@ -220,7 +220,7 @@ final class NodeContexts
             .maxConcurrentSessions(MAX_SESSIONS)
             .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
             .leaderHeartbeatTimeoutNs(leaderTimeoutNs)
-            // At each step of an election a member may wait for a message that is only repeated at these intervals.
+            // Each election step may wait for a message that is resent only at these intervals.
             .leaderHeartbeatIntervalNs(leaderTimeoutNs / 50)
             .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
             .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(20))
@@ -253,7 +253,7 @@ final class NodeContexts
             .terminationHook(terminationHook);
     }
 
-    /** The container would connect a client of its own, whose conductor wakes every 16 ms. */
+    /** Passes in an Aeron client, because the container's default client wakes its conductor every 16 ms. */
     ClusteredServiceContainer launchContainer(final ClusteredService service)
     {
         final ClusteredServiceContainer.Context context = container(service);
@@ -282,8 +282,8 @@ final class NodeContexts
     }
 
     /**
-     * The archive refuses a snapshot, or gives up on one. The service ends its node at any error of its own, so it has
-     * no other use for the archive that could fail.
+     * Whether the archive rejected or aborted a snapshot's recording. Any other archive failure in the service stops
+     * the node before it gets here.
      */
     static boolean isOfSnapshot(final Throwable serviceError)
     {
@@ -291,7 +291,7 @@ final class NodeContexts
             BROKEN_RECORDING.matcher(serviceError.getMessage()).find();
     }
 
-    /** What fills an empty node from another one. */
+    /** The context for copying another node's data into an empty node. */
     ClusterBackup.Context clusterBackup(final ClusterBackupEventsListener listener)
     {
         return new ClusterBackup.Context()
@@ -309,7 +309,7 @@ final class NodeContexts
             .errorHandler(errorHandler);
     }
 
-    /** A connection with another node's archive. */
+    /** The context for connecting to another node's archive. */
     AeronArchive.Context remoteArchive(final String endpoint)
     {
         return new AeronArchive.Context()
@@ -330,7 +330,7 @@ final class NodeContexts
         return localArchive(configuration.aeronDirectoryName(), principals);
     }
 
-    /** A connection with the archive of the node that a media driver belongs to. */
+    /** The context for connecting to the archive that shares the given media driver. */
     static AeronArchive.Context localArchive(final String aeronDirectoryName, final Principals principals)
     {
         return new AeronArchive.Context()

@@ -12,8 +12,8 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The consensus module's counters, where the media driver keeps them: they can be used as long as the driver is open,
- * whatever has become of the consensus module. Any thread.
+ * Reads the consensus module's counters from the media driver. They stay readable while the driver is open, even after
+ * the consensus module has stopped. Thread-safe.
  */
 final class NodeCounters
 {
@@ -43,7 +43,7 @@ final class NodeCounters
         return counters;
     }
 
-    /** CANDIDATE while an election runs. */
+    /** The node's Raft role; CANDIDATE during an election. */
     Cluster.Role role()
     {
         return isElectionClosed() ?
@@ -56,7 +56,7 @@ final class NodeCounters
         return ElectionState.CLOSED.code() == value(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, -1);
     }
 
-    /** Whether it has followed or led since its start. */
+    /** Whether the node has been a follower or the leader since it started. */
     boolean hasTakenPart()
     {
         return isElectionClosed() || value(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, 0) > 1;
@@ -72,7 +72,9 @@ final class NodeCounters
         return value(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, 0);
     }
 
-    /** False when this node does not lead, or the consensus module is at something else. */
+    /**
+     * Requests a cluster-wide snapshot. Returns false if this node is not the leader or the consensus module is busy.
+     */
     boolean requestSnapshot()
     {
         final AtomicCounter toggle = ClusterControl.findControlToggle(counters, CLUSTER_ID);

@@ -8,17 +8,14 @@ import org.agrona.ErrorHandler;
 import java.util.function.BooleanSupplier;
 
 /**
- * Takes the errors of all agents of a node, logs them and counts those that are a fault. Any thread.
+ * The error handler of all of a node's agents. It logs every error and counts those that indicate a fault. Thread-safe.
  */
 final class NodeErrors implements ErrorHandler
 {
     private final NodeStatus status;
     private final BooleanSupplier isClosing;
 
-    /**
-     * @param status    that counts.
-     * @param isClosing when agents end one after the other, and miss each other.
-     */
+    /** @param isClosing true during shutdown, when errors are expected because the agents stop one by one. */
     NodeErrors(final NodeStatus status, final BooleanSupplier isClosing)
     {
         this.status = status;
@@ -50,8 +47,8 @@ final class NodeErrors implements ErrorHandler
     }
 
     /**
-     * Aeron Cluster sends the log to a follower that catches up under one session id. A follower that is too busy to
-     * take it in time asks again, and is refused until the former stream has ended.
+     * Aeron Cluster reuses one session id for a follower's catch-up replay. If a busy follower times out and retries,
+     * the retry is rejected until the earlier stream has closed. This is harmless.
      */
     private static boolean isCatchUpBegunAgain(final Throwable error)
     {

@@ -3,10 +3,7 @@ package io.lockstep.node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The node's log. In a class of its own so that the process can say where the log's configuration is before the first
- * use.
- */
+/** Holds the node's logger. It is a separate class so that the process can configure Logback before first use. */
 final class NodeLog
 {
     static final Logger LOG = LoggerFactory.getLogger("io.lockstep.node");

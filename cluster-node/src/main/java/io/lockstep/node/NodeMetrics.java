@@ -22,12 +22,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * What a node tells Prometheus. Everything is read on the thread that asks; the node's own threads only keep counters.
- */
+/** The node's Prometheus metrics. The scraping thread reads them all; the node's agents only update counters. */
 final class NodeMetrics
 {
-    /** All metrics of a node. */
     static final MetricList LIST = new MetricList();
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
@@ -152,7 +149,7 @@ final class NodeMetrics
         });
     }
 
-    /** The hash belongs to the event only when the event did not change meanwhile. */
+    /** Reads the sequence number twice, to detect a concurrent update of the hash. */
     private static void addComparison(final Scrape scrape, final ServiceCounters counters)
     {
         final long eventSeq = counters.comparedEventSeq();

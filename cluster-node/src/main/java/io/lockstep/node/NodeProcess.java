@@ -7,9 +7,7 @@ import org.slf4j.LoggerFactory;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * A node as a process: arguments, log, signals, exit code.
- */
+/** Runs a node as a process: handles arguments, logging, signals and the exit code. */
 final class NodeProcess
 {
     private static final int CLEAN = 0;
@@ -27,8 +25,8 @@ final class NodeProcess
         {
             System.setProperty(LOG_CONFIGURATION, "io/lockstep/node/logback.xml");
         }
-        // Registers before anything else does, so that a signal ends in this method and not in a half-stopped JVM. It
-        // is left open and the process halted, because a JVM that ends by a signal has no exit code of its own.
+        // Register the barrier first, so that a signal always leads to the shutdown below. The barrier stays open and
+        // the process halts, because a JVM that exits on a signal cannot choose its exit code.
         final AtomicBoolean isStopping = new AtomicBoolean();
         final ShutdownSignalBarrier barrier = new ShutdownSignalBarrier(() -> isStopping.set(true));
         final int exitCode = exitCode(args, barrier, isStopping);

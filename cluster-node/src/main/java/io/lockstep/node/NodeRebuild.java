@@ -22,12 +22,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fills an empty data folder from another node: the last snapshot, the log and the recorded events. For a node without
- * data, because the others have purged the beginning of their logs; and for backups.
+ * Copies the latest snapshot, the log and the recorded events from another node into an empty data directory. Backups
+ * use it, and so does an empty node, which cannot replay a log whose start its peers have purged.
  */
 final class NodeRebuild implements ClusterBackupEventsListener
 {
-    /** There while a folder is being filled. What a node finds beside it when it starts is not whole. */
+    /** This marker file exists during a copy. If it exists at start-up, the directory's data is incomplete. */
     private static final String MARK = "copying";
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final Pattern LOG_POSITION = Pattern.compile("\"logPosition\":(\\d+)");
@@ -44,11 +44,7 @@ final class NodeRebuild implements ClusterBackupEventsListener
         this.contexts = contexts;
     }
 
-    /**
-     * Delete what a copy that was broken off has left.
-     *
-     * @param dataDir of the node, whose archive does not run yet.
-     */
+    /** Deletes the remains of an interrupted copy. Call this before the archive starts. */
     static void discardIncomplete(final Path dataDir)
     {
         if (Files.exists(dataDir.resolve(MARK)))
@@ -60,10 +56,8 @@ final class NodeRebuild implements ClusterBackupEventsListener
     }
 
     /**
-     * Rebuild a node when it has no data and another one has a snapshot. Returns when that is done.
-     *
-     * @param configuration of the node, whose archive runs.
-     * @param contexts      of it.
+     * Rebuilds the node if it has no data and a peer has a snapshot, and blocks until done. The archive must be
+     * running.
      */
     static void ifEmpty(final NodeConfiguration configuration, final NodeContexts contexts)
     {
@@ -82,12 +76,7 @@ final class NodeRebuild implements ClusterBackupEventsListener
         return status.contains("\"ready\":true") && !status.contains("\"snapshotLogPosition\":-1,");
     }
 
-    /**
-     * Fill an empty data folder.
-     *
-     * @param configuration of the node that the folder is for, whose archive runs.
-     * @param contexts      of it.
-     */
+    /** Fills an empty data directory from a peer. The local archive must be running. */
     static void copy(final NodeConfiguration configuration, final NodeContexts contexts)
     {
         final File mark = configuration.dataDir().resolve(MARK).toFile();
@@ -103,7 +92,7 @@ final class NodeRebuild implements ClusterBackupEventsListener
         {
             await(() -> logPosition >= snapshotPosition);
             copyEvents(source.get().archiveEndpoint());
-            // A log that ends before the events would be one that lost commands.
+            // The log must reach at least as far as the events, or it would appear to have lost commands.
             final long end = otherLogPosition();
             await(() -> logPosition >= end);
         }
@@ -129,7 +118,7 @@ final class NodeRebuild implements ClusterBackupEventsListener
             .filter(Matcher::find).mapToLong((found) -> Long.parseLong(found.group(1))).max().orElse(0);
     }
 
-    /** Up to the end that they have at this moment: what follows comes out of the log again. */
+    /** Copies the events recorded so far. Log replay regenerates later ones. */
     private void copyEvents(final String archiveEndpoint)
     {
         try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(configuration.aeronDirectoryName()));
@@ -152,7 +141,7 @@ final class NodeRebuild implements ClusterBackupEventsListener
         }
     }
 
-    /** Id of the recording that the node's events go to. */
+    /** Returns the id of the newest recording of the event stream, or -1. */
     static long newestEvents(final AeronArchive archive)
     {
         final long[] newest = {Aeron.NULL_VALUE};

@@ -18,22 +18,22 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says which of a node's threads wakes which. Each wakes only the next ones on a command's path, because a needless
+ * Defines which of a node's threads wakes which. Each wakes only its successors on a command's path, because a needless
  * wake-up costs more processor time than the command.
  * <pre>
- * media driver     -&gt; consensus module (ingress, consensus messages), archive (all other streams)
+ * media driver -&gt; consensus module (ingress, consensus messages), archive (all other streams)
  * consensus module -&gt; media driver, archive (on the leader), service (when the commit position moves)
- * archive          -&gt; consensus module (after a write), media driver (after a replay or a response)
- * service          -&gt; archive (events), media driver (replies, on the leader)
+ * archive -&gt; consensus module (after a write), media driver (after a replay or a response)
+ * service -&gt; archive (events), media driver (replies, on the leader)
  * </pre>
- * Nobody waits for the service of a follower whose events no client replays. It applies the log in batches, whenever
- * all threads are woken or its sleep ends.
+ * A follower's service is not latency-critical unless a client replays its events. It applies the log in batches,
+ * whenever all threads are woken or its sleep times out.
  */
 final class NodeWakeups
 {
     private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
-    /** The archive counts recorded bytes as work. This is a quarter of a receiver window. */
+    /** All threads are woken after the archive has recorded this many bytes: a quarter of a receiver window. */
     private static final int ARCHIVE_BROADCAST_BYTES = 32 * 1024;
     private static final int HEARTBEATS_PER_TIMEOUT = 20;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -45,10 +45,10 @@ final class NodeWakeups
     private final AgentIdleStrategy service;
     private volatile boolean isLeader;
     private volatile Counter replaySessions;
-    /** Of the consensus module's thread. */
+    /** Confined to the consensus module's thread. */
     private DeadlineTimerService timers;
     private long commitPosition;
-    /** Of the archive's thread. */
+    /** Confined to the archive's thread. */
     private long writtenBytes;
 
     NodeWakeups(final WakeupGroup group, final Duration groupCommit)
@@ -71,11 +71,11 @@ final class NodeWakeups
         return timers;
     }
 
-    /** For a context that is concluded. */
+    /** Returns the consensus module's idle strategy. The context must be concluded. */
     IdleStrategy consensusModule(final ConsensusModule.Context context)
     {
         group.addMember(context.aeron());
-        // Heartbeats are sent only by a thread that is awake.
+        // The thread must wake regularly to send heartbeats.
         final long heartbeatIntervalNs = context.leaderHeartbeatTimeoutNs() / HEARTBEATS_PER_TIMEOUT;
         return consensus
             .onWork((workCount) -> onConsensusWork(context))
@@ -113,7 +113,7 @@ final class NodeWakeups
             Math.max(MIN_TIMER_SLEEP_NS, timers.deadline() - context.clusterClock().time()) : Long.MAX_VALUE;
     }
 
-    /** For a context that is concluded. */
+    /** Returns the archive's idle strategy. The context must be concluded. */
     IdleStrategy archive(final Archive.Context context)
     {
         group.addMember(context.aeron());

@@ -4,13 +4,13 @@ import java.util.Random;
 import java.util.function.LongSupplier;
 
 /**
- * How long a member waits before it puts itself forward as leader. Aeron draws a part of its longest wait, which is
- * there because two members that put themselves forward at once part the votes. Here they go in the order of their ids,
- * one soon after the other. So the votes stay together, and an exchange has its next leader sooner. One thread.
+ * Replaces the random delay before a member nominates itself in a Raft election. Aeron randomises the delay to avoid
+ * split votes. Here the members nominate in id order, a short step apart, which also avoids split votes and elects a
+ * leader sooner. Single-threaded.
  */
 final class NominationOrder extends Random
 {
-    /** A vote takes a member less than this part of the longest wait. */
+    /** The step between members, as a fraction of the maximum delay. A vote completes within one step. */
     private static final double STEP = 0.1;
     private static final long NEVER = -1;
     private static final long serialVersionUID = 2;
@@ -19,10 +19,7 @@ final class NominationOrder extends Random
     private final transient LongSupplier electionCount;
     private long drawnInElection = NEVER;
 
-    /**
-     * @param memberId      of this node.
-     * @param electionCount how many elections this node has begun. One that fails and is repeated counts once.
-     */
+    /** @param electionCount supplies the number of elections that this node has started; retries do not count. */
     NominationOrder(final int memberId, final LongSupplier electionCount)
     {
         this.memberId = memberId;
@@ -30,8 +27,8 @@ final class NominationOrder extends Random
     }
 
     /**
-     * The first who can send but not hear would win no election and stop every other, if it always went first. So only
-     * the first draw of an election has an order.
+     * Only the first attempt of an election is ordered. Otherwise a first member that can send but not receive would
+     * disrupt every attempt without ever winning.
      */
     @Override
     public double nextDouble()

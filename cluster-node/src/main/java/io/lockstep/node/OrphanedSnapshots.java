@@ -12,8 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Purges recordings of snapshots that a node had not entered into its recording log when it ended. Nobody starts from
- * them.
+ * Purges snapshot recordings that are missing from the recording log because the node stopped before appending them.
  */
 final class OrphanedSnapshots
 {
@@ -25,9 +24,7 @@ final class OrphanedSnapshots
     {
     }
 
-    /**
-     * @param contexts of a node whose archive runs, and whose consensus module does not.
-     */
+    /** Call this while the archive runs and before the consensus module starts. */
     static void purge(final NodeContexts contexts)
     {
         if (!new File(contexts.clusterDir(), RecordingLog.RECORDING_LOG_FILE_NAME).exists())

@@ -8,9 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Asks another node over HTTP. Stateless.
- */
+/** A stateless HTTP client for the status server of another node. */
 final class Peer
 {
     private static final int TIMEOUT_MS = 1_000;
@@ -19,11 +17,7 @@ final class Peer
     {
     }
 
-    /**
-     * @param member to ask.
-     * @param path   of one of the pages of {@link StatusServer}.
-     * @return its text, empty when the node does not answer or has no such page.
-     */
+    /** Returns the body of a {@link StatusServer} page; empty if the node does not answer or has no such page. */
     static String get(final NodeConfiguration.Member member, final String path)
     {
         try (InputStream body = open(member, path))
@@ -37,7 +31,7 @@ final class Peer
         }
     }
 
-    /** The same, to be read while the node writes it. */
+    /** Opens a page for streaming. */
     static InputStream open(final NodeConfiguration.Member member, final String path) throws IOException
     {
         return open(member, path, TIMEOUT_MS);
@@ -53,7 +47,7 @@ final class Peer
         return connection.getInputStream();
     }
 
-    /** Lines of two numbers, as one node writes them and another reads them. */
+    /** Encodes a map for another node, one key and value per line. */
     static String text(final Map<Long, Long> numbers)
     {
         final StringBuilder text = new StringBuilder();

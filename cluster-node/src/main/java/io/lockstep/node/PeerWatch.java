@@ -10,27 +10,24 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Learns at once when another node ends, by a connection that ends with its process: see {@link Lifelines}. It says so
- * only when the port is closed too. A process that stands still keeps both, and so does a network that is cut. A node
- * that stops in an orderly way says it itself, before its process ends.
+ * Detects at once that a peer's process has exited, by holding a connection to it: see {@link Lifelines}. It reports a
+ * failure only if reconnecting is refused too, so a paused process or a network partition does not count. A peer that
+ * shuts down gracefully announces that before it exits.
  */
 final class PeerWatch implements AutoCloseable
 {
     private static final long AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    /** A process that ends closes its port at about the same time as its connections. */
+    /** Delay before reconnecting: an exiting process closes its listening port just after its connections. */
     private static final long CLOSING_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long DISTURBED_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** A silent lifeline is opened again after this time, because a machine that loses power closes nothing. */
+    /** An idle connection is reopened after this time, because a machine that loses power does not close it. */
     private static final int RENEWAL_MS = 10_000;
 
     private final List<Thread> threads = new ArrayList<>();
     private final Consumer<NodeConfiguration.Member> onEnd;
     private volatile boolean isClosed;
 
-    /**
-     * @param configuration of this node.
-     * @param onEnd         called with a node that has ended, on a thread of its own.
-     */
+    /** @param onEnd called on a background thread with each peer that has stopped. */
     PeerWatch(final NodeConfiguration configuration, final Consumer<NodeConfiguration.Member> onEnd)
     {
         this.onEnd = onEnd;
@@ -85,7 +82,7 @@ final class PeerWatch implements AutoCloseable
             }
             catch (final IOException ex)
             {
-                // It may be about to end, stand still, or be of a release that has no such page.
+                // The peer may be exiting, be paused, or run an older release without this page.
                 NodeLog.LOG.debug("no lifeline from {}", member.httpEndpoint(), ex);
                 pauseNs = wasAlive ? DISTURBED_NS : AGAIN_NS;
             }
@@ -101,7 +98,7 @@ final class PeerWatch implements AutoCloseable
         }
     }
 
-    /** A connection that is cut has ended too. */
+    /** Treats a broken connection as end of stream. */
     private static int read(final InputStream lifeline)
     {
         try
@@ -115,7 +112,7 @@ final class PeerWatch implements AutoCloseable
         }
     }
 
-    /** Waits for a call that is under way. */
+    /** Waits for a callback in progress. */
     @Override
     public synchronized void close()
     {

@@ -24,12 +24,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Who may connect to this cluster and to its archives, with the secrets that prove it. Read once, immutable.
- */
+/** The principals that may connect to the cluster and its archives, with their secrets. Immutable once read. */
 public final class Principals
 {
-    /** The principal that nodes are to each other's archives and to their own. */
+    /** The principal that a node uses to connect to its own archive and to those of its peers. */
     public static final String NODE_PRINCIPAL_ID = "node";
 
     private static final int SECRET_LENGTH = 32;
@@ -44,12 +42,7 @@ public final class Principals
 
     private final Map<String, Entry> byId = new HashMap<>();
 
-    /**
-     * One principal and its secret.
-     *
-     * @param principal that it is.
-     * @param secret    of 32 bytes.
-     */
+    /** A principal and its 32-byte secret. */
     record Entry(Principal principal, byte[] secret)
     {
     }
@@ -59,10 +52,10 @@ public final class Principals
     }
 
     /**
-     * @param file of Java properties {@code principal.<id>.roles}, {@code .accounts} (for traders) and {@code .secret}
-     *             (base64 of 32 bytes), which nobody but its owner may read.
-     * @return the principals.
-     * @throws ConfigurationException with the key and the rule, never with a secret.
+     * Reads the principals file, which only its owner may be able to read. It holds the Java properties {@code
+     * principal.<id>.roles}, {@code .accounts} (for traders) and {@code .secret} (32 bytes in base64).
+     *
+     * @throws ConfigurationException if the file is invalid. The message never contains a secret.
      */
     public static Principals read(final Path file)
     {
@@ -126,7 +119,7 @@ public final class Principals
         final byte[] secretBytes = SECRET.parse(secret.value());
         if (null == secretBytes)
         {
-            // The rule's own message has the value.
+            // Not the rule's own message, which would reveal the secret.
             throw secret.refusal("must be " + SECRET_WORDING);
         }
         final PropertiesText.Entry accounts = fields.get("accounts");
@@ -145,7 +138,7 @@ public final class Principals
         {
             throw (null == accounts ? secret : accounts).refusal(ex.getMessage());
         }
-        // Not a rule of Principal itself: what an old log holds must keep its meaning.
+        // Checked here and not in Principal, which must still decode the principals in old logs.
         if (principal.highestAccountId() > ExchangeLimits.MAX_ID)
         {
             throw accounts.refusal(
@@ -165,7 +158,7 @@ public final class Principals
         return entry;
     }
 
-    /** Null when one is no role. */
+    /** Returns null if a name is not a role. */
     private static String roles(final String text)
     {
         final String roles = text.toUpperCase(Locale.ROOT);
@@ -179,7 +172,7 @@ public final class Principals
         return roles;
     }
 
-    /** Null when the text is no secret. */
+    /** Returns null if the text is not a valid secret. */
     private static byte[] secret(final String base64)
     {
         try
@@ -193,7 +186,7 @@ public final class Principals
         }
     }
 
-    /** Null when there is none. */
+    /** Returns null for an unknown id. */
     Entry get(final String id)
     {
         return byId.get(id);

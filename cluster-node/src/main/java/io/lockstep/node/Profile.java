@@ -1,13 +1,11 @@
 package io.lockstep.node;
 
-/**
- * What a crash of the machine may cost.
- */
+/** The durability profile: whether data is fsynced before it is acknowledged. */
 public enum Profile
 {
-    /** Data is forced to disk before it counts: nothing acknowledged is lost when all nodes lose power. */
+    /** Data is fsynced before it is acknowledged, so it survives a power loss on all nodes. */
     DURABLE(1),
-    /** Data is left to the page cache: survives the death of processes, not of a majority of machines. */
+    /** Data stays in the page cache. It survives process crashes, but not the crash of a majority of machines. */
     FAST(0);
 
     private final int fileSyncLevel;
@@ -17,9 +15,7 @@ public enum Profile
         this.fileSyncLevel = fileSyncLevel;
     }
 
-    /**
-     * @return Aeron's sync level for archive, catalog, and the consensus module's own files.
-     */
+    /** Aeron's sync level for the archive, its catalog and the consensus module's files. */
     public int fileSyncLevel()
     {
         return fileSyncLevel;

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Ends the service's wait for a snapshot's recording that the archive has refused. Aeron only tells of the refusal.
- * Then it looks for the recording's counter, for ever if that has come and gone unseen. With the service of the leader
- * all trading would stand still. Used on the service's thread.
+ * Aborts the service's wait for a snapshot recording that the archive has rejected. Aeron reports the rejection but
+ * keeps waiting for the recording's counter, forever if it missed the counter's short life. On the leader that would
+ * stall all trading. Confined to the service thread.
  */
 final class RefusedRecording
 {
-    /** Aeron mostly notices by itself, in much less time. */
+    /** Aeron usually ends the wait itself, well within this time. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier monotonicNs;
@@ -31,15 +31,12 @@ final class RefusedRecording
         refusedAtNs = monotonicNs.getAsLong();
     }
 
-    /**
-     * @param idleStrategy of the service's thread.
-     * @return the same, which ends such a wait.
-     */
+    /** Wraps the service's idle strategy so that it throws once the wait has timed out. */
     IdleStrategy runWith(final IdleStrategy idleStrategy)
     {
         return new IdleStrategy()
         {
-            /** Between two rounds, so nothing waits. */
+            /** Called between duty cycles, so no wait is in progress. */
             @Override
             public void idle(final int workCount)
             {
@@ -47,7 +44,7 @@ final class RefusedRecording
                 idleStrategy.idle(workCount);
             }
 
-            /** Within a round, for something to come. */
+            /** Called while Aeron waits within a duty cycle. */
             @Override
             public void idle()
             {

@@ -17,12 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Makes one more backup in a folder of backups, and deletes the oldest. For a scheduler.
- */
+/** Adds a backup to a directory of backups and deletes the oldest ones. Meant to be run by a scheduler. */
 public final class ScheduledBackup
 {
-    /** What a run tells Prometheus. */
+    /** The Prometheus metrics that each run writes. */
     static final MetricList LIST = new MetricList();
 
     private static final Metric TIME = LIST.gauge(
@@ -45,10 +43,10 @@ public final class ScheduledBackup
     private final Path metricsFile;
 
     /**
-     * @param node        configuration of any node of the cluster, on this machine.
-     * @param folder      of all backups.
-     * @param kept        how many stay.
-     * @param metricsFile to write; null for none.
+     * @param node the configuration of any cluster node on this machine.
+     * @param folder the parent directory of all backups.
+     * @param kept the number of backups to retain.
+     * @param metricsFile null to write no metrics.
      */
     ScheduledBackup(final NodeConfiguration node, final Path folder, final int kept, final Path metricsFile)
     {
@@ -59,7 +57,7 @@ public final class ScheduledBackup
     }
 
     /**
-     * Make a backup. Ends with 0 when it is whole, 1 when it failed, 2 on wrong usage.
+     * Takes a backup. Exits with 0 on success, 1 on failure and 2 on a usage error.
      *
      * @param args see {@link #USAGE}.
      */
@@ -137,7 +135,7 @@ public final class ScheduledBackup
         return backup;
     }
 
-    /** Whatever else lies in the folder is not ours. */
+    /** Deletes all but the newest {@code left} backups with this suffix. Files with other names are left alone. */
     private void delete(final String suffix, final int left) throws IOException
     {
         final List<Path> found;

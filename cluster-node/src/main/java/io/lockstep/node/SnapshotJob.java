@@ -14,16 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a node tells the process that makes its next snapshot: one value a line, and an empty line at the end.
+ * The input of the snapshot process. It is sent as one value per line, followed by an empty line.
  *
- * @param aeronDirectoryName  of the node's media driver.
- * @param principalsFile      with the secret for the node's archive.
- * @param clusterDir          on the disk that the snapshot is written to.
- * @param logRecordingId      of the log.
- * @param fromPosition        of the log, where the older snapshot was taken; 0 without one.
- * @param consensusSnapshotId recording of the older snapshot of the consensus module; -1 for none.
- * @param serviceSnapshotId   recording of the older snapshot of the service; -1 for none.
- * @param mark                where the next snapshot is taken.
+ * @param principalsFile holds the secret for the node's archive.
+ * @param clusterDir a directory on the snapshot's disk, for free-space checks.
+ * @param fromPosition the log position of the previous snapshot; 0 if there is none.
+ * @param consensusSnapshotId the recording id of the consensus module's previous snapshot; -1 for none.
+ * @param serviceSnapshotId the recording id of the service's previous snapshot; -1 for none.
+ * @param mark the point in the log at which to take the snapshot.
  */
 record SnapshotJob(
     String aeronDirectoryName,
@@ -35,7 +33,7 @@ record SnapshotJob(
     long serviceSnapshotId,
     LogMark mark)
 {
-    /** From the newest snapshot of a node to a mark. */
+    /** Creates the job that replays from the node's latest snapshot to the mark. */
     static SnapshotJob of(final NodeConfiguration configuration, final File clusterDir, final LogMark mark)
     {
         try (RecordingLog recordingLog = new RecordingLog(clusterDir, false))

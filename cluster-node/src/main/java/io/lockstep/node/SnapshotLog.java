@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The newest snapshot that this node would start from, as its own recording log has it: a snapshot that failed is not
- * there. Read again only when one was taken. Any thread.
+ * Tracks the position and age of the latest snapshot in the node's recording log, which omits failed snapshots. The
+ * file is reread only when the snapshot count changes. Thread-safe.
  */
 final class SnapshotLog
 {
-    /** In place of a position or an age: there is no snapshot. */
+    /** Sentinel position or age: there is no snapshot. */
     static final long NONE = -1;
 
     private static final long UNREAD = -1;
@@ -29,7 +29,7 @@ final class SnapshotLog
         this.snapshotCount = snapshotCount;
     }
 
-    /** Position of the consensus log that the snapshot was taken at. */
+    /** The log position of the snapshot. */
     synchronized long logPosition()
     {
         refresh();
@@ -61,7 +61,7 @@ final class SnapshotLog
             if (null != snapshot)
             {
                 logPosition = snapshot.logPosition;
-                // The clock is looked at once: a step of it later changes no age.
+                // Read the wall clock once, so that a later clock step does not change the age.
                 final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
                 takenAtNs = System.nanoTime() - Math.max(0, nowNs - snapshot.timestamp);
             }

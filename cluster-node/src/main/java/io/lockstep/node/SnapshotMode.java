@@ -1,12 +1,10 @@
 package io.lockstep.node;
 
-/**
- * How the snapshots are taken that nobody asks for.
- */
+/** Selects how scheduled snapshots are taken. */
 public enum SnapshotMode
 {
-    /** A second process of each node makes them, while the node trades on. */
+    /** Each node takes them in a child process, while trading continues. */
     BACKGROUND,
-    /** The nodes themselves take them, and trading stands still on all of them. */
+    /** All nodes take them at the same log position, and trading pauses. */
     PAUSE
 }

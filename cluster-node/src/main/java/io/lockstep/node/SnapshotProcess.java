@@ -33,34 +33,34 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Makes a node's next snapshot beside the node, in a process of its own: the node keeps its heap, its compiler and its
- * processor time, and survives when there is no memory for a second copy of the state.
+ * The child process that takes a background snapshot. The node shares no heap or JIT compiler with it, keeps priority
+ * on the processor, and survives if a second copy of the state does not fit in memory.
  * <p>
- * It reads a {@link SnapshotJob}, and prints each recording that it begins, as soon as that exists. It ends when the
- * node does, which closes its standard input.
+ * It reads a {@link SnapshotJob} from standard input and prints the id of each recording as soon as it starts. It exits
+ * when standard input closes, which happens when the node exits.
  */
 final class SnapshotProcess
 {
-    /** Before the id of a recording that was begun: the consensus module's first, then the service's. */
+    /** Prefix of an output line with a recording id: the consensus module's first, then the service's. */
     static final String RECORDING = "recording ";
 
-    /** Exit code when the disk does not take the snapshot. */
+    /** Exit code when the snapshot cannot be written to disk. */
     static final int NOT_WRITTEN = 3;
 
-    /** Priority of this process. */
+    /** The nice value of this process. */
     static final int NICENESS = 10;
 
     private static final String CHANNEL = ClusteredServiceContainer.Configuration.SNAPSHOT_CHANNEL_DEFAULT;
     private static final int MAX_TRIES = 20;
     private static final long TRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** Place of the session's id among the values that follow a process' name. */
+    /** Index of the session id among the fields after the process name in /proc/self/stat. */
     private static final int SESSION = 3;
     private static final String REPLAY_CHANNEL = "aeron:ipc?alias=snapshot-replay";
     private static final int REPLAY_STREAM_ID = 510;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     /**
-     * The archive forces each block to the disk before it records more of the log, so orders wait for a block. Small
-     * blocks with pauses between them cost an order no more than another order does.
+     * The archive fsyncs each snapshot block before it records more of the log, so orders wait for it. Small blocks
+     * with pauses between them delay an order no more than another order would.
      */
     private static final int BLOCK_BYTES = 64 * 1024;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -80,12 +80,7 @@ final class SnapshotProcess
         this.archive = archive;
     }
 
-    /**
-     * Make the snapshot that standard input asks for.
-     *
-     * @param args none.
-     * @throws IOException when standard input cannot be read.
-     */
+    /** Takes the snapshot described on standard input. */
     public static void main(final String[] args) throws IOException
     {
         offerToKernel();
@@ -113,14 +108,13 @@ final class SnapshotProcess
     }
 
     /**
-     * Make a snapshot.
+     * Takes a snapshot.
      *
-     * @param job        that says which.
-     * @param recordings that is told of each recording as soon as it exists.
+     * @param recordings receives each recording id as soon as the recording exists.
      */
     static void make(final SnapshotJob job, final LongConsumer recordings)
     {
-        // Without that handler Aeron would log what goes wrong in an entry, and go on with the next.
+        // Without the rethrowing handler, Aeron would log a failed log entry and continue with the next.
         try (Aeron aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(job.aeronDirectoryName())
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
@@ -132,7 +126,7 @@ final class SnapshotProcess
         }
     }
 
-    /** When memory runs out, the kernel is to end this process and not the node. */
+    /** Makes the kernel's OOM killer choose this process instead of the node. */
     private static void offerToKernel()
     {
         try
@@ -145,15 +139,15 @@ final class SnapshotProcess
         }
     }
 
-    /** Linux shares processors between sessions first, and only then between the processes of one. */
+    /** Lowers the autogroup's priority: Linux divides processor time between sessions first, then within each. */
     private static void yieldToOtherSessions()
     {
         final ByteBuffer niceness = StandardCharsets.US_ASCII.encode(Integer.toString(NICENESS));
         try (FileChannel session = FileChannel.open(Path.of("/proc/self/autogroup"), StandardOpenOption.WRITE))
         {
-            // Without a session of its own it would slow the node.
+            // If this process shared the node's session, the change would slow the node too.
             final boolean isOwnSession = session() == ProcessHandle.current().pid();
-            // From others than root, Linux takes one value in a tenth of a second. The nodes may want it all at once.
+            // Linux accepts one unprivileged change per 100 ms, and several nodes may try at once.
             for (int i = 0; isOwnSession && i < MAX_TRIES && 0 == session.write(niceness); i++)
             {
                 LockSupport.parkNanos(TRY_INTERVAL_NS);
@@ -161,7 +155,7 @@ final class SnapshotProcess
         }
         catch (final IOException ex)
         {
-            // Where sessions are not weighed, the niceness alone counts.
+            // Without autogroups, the process's own nice value applies.
         }
     }
 
@@ -217,7 +211,7 @@ final class SnapshotProcess
         }
     }
 
-    /** A snapshot must not be newer than the node's recorded events, or their stream would have a gap. */
+    /** A snapshot must not be ahead of the node's recorded events, or a restart would leave a gap in the stream. */
     private void awaitEvents()
     {
         final long recordingId = NodeRebuild.newestEvents(archive);
@@ -240,7 +234,7 @@ final class SnapshotProcess
         }
     }
 
-    /** Writes into a publication that is recorded. */
+    /** Writes a snapshot to a recorded publication. */
     private interface Writer
     {
         void write(ExclusivePublication publication, Recording recording);
@@ -262,7 +256,7 @@ final class SnapshotProcess
             () -> AeronArchive.NULL_POSITION != archive.getStopPosition(recording.id));
     }
 
-    /** A recording that grows. */
+    /** Tracks the progress of an active recording. */
     private final class Recording
     {
         private final CountersReader counters = aeron.countersReader();

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Has a snapshot taken when the last one is old, or when the operator wants one now. Every node runs this. When all
- * nodes take a snapshot at once, only the leader asks for it, and a new leader knows its age and repeats nothing.
+ * Requests a snapshot when the latest one is too old or the operator asks for one. It runs on every node. For
+ * cluster-wide snapshots only the leader requests them; a new leader knows the latest one's age and does not repeat it.
  */
 final class SnapshotSchedule implements AutoCloseable
 {
@@ -25,11 +25,11 @@ final class SnapshotSchedule implements AutoCloseable
     private boolean isClosed;
 
     /**
-     * @param intervalNs    between snapshots; 0 for none but those that are wanted now.
-     * @param isWantedNow   whether the operator has asked since the last call.
-     * @param mayAsk        whether this node is one that has snapshots taken.
-     * @param snapshotAgeNs of the last one, {@link SnapshotLog#NONE} if there is none.
-     * @param request       that has one taken; false if it cannot be asked for now.
+     * @param intervalNs the time between snapshots; 0 to take them only on demand.
+     * @param isWantedNow whether the operator has asked for a snapshot since the last call.
+     * @param mayAsk whether this node may request snapshots now.
+     * @param snapshotAgeNs the age of the latest snapshot, or {@link SnapshotLog#NONE}.
+     * @param request requests a snapshot; returns false if that is not possible now.
      */
     SnapshotSchedule(
         final long intervalNs,
@@ -60,7 +60,7 @@ final class SnapshotSchedule implements AutoCloseable
         }
     }
 
-    /** False once closed: after that the counters that all this reads are gone. */
+    /** Returns false once closed, because the counters that this reads are then unmapped. */
     synchronized boolean look(final long nowNs)
     {
         if (isClosed)
@@ -85,7 +85,7 @@ final class SnapshotSchedule implements AutoCloseable
         return true;
     }
 
-    /** A snapshot that failed is not asked for again at once, because each try costs the node something. */
+    /** A failed snapshot is retried only after a full interval, because each attempt is expensive. */
     private boolean isDue(final long nowNs)
     {
         return intervalNs > 0 && nowNs - requestedNs >= intervalNs && ageNs(nowNs) >= intervalNs;

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Lets an operator have a snapshot now, by making the file {@code take-snapshot} in the data folder. So whoever may
- * write there may ask, and no port needs to listen for it.
+ * Lets an operator trigger a snapshot by creating the file {@code take-snapshot} in the data directory. File
+ * permissions control access, so no port is needed.
  */
 final class SnapshotWish
 {
@@ -17,7 +17,7 @@ final class SnapshotWish
         file = dataDir.resolve("take-snapshot");
     }
 
-    /** Whether the file was there. It is gone afterwards. */
+    /** Deletes the trigger file and returns whether it existed. */
     boolean take()
     {
         try

@@ -10,12 +10,12 @@ import java.nio.ByteOrder;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Corrects how much log a node says it has when it comes back. A leader that crashed may have recorded commands that
- * nobody else has. Aeron Cluster 1.51 counts their length as acknowledged copies of what the next leader writes at the
- * same place, until the node has cut them off (its issue 2147). What is only on the new leader is then answered, and
- * lost with it.
+ * Caps the log position that a rejoining member reports in its canvass message. A crashed leader may hold log entries
+ * that were never replicated. Until it truncates them, Aeron Cluster 1.51 counts them as acknowledgements of the new
+ * leader's entries at the same positions (Aeron issue 2147). An entry that only the new leader holds is then committed,
+ * and is lost if that leader fails.
  * <p>
- * So nothing counts beyond the place where the node's last term ended. Called by the media driver's thread.
+ * The position is capped at the end of the member's last leadership term. Called by the media driver's thread.
  */
 final class StaleCanvass
 {
@@ -23,15 +23,13 @@ final class StaleCanvass
 
     private final LongUnaryOperator termEnd;
 
-    /**
-     * @param termEnd the place in the log where a term ended; {@link Long#MAX_VALUE} for the last one.
-     */
+    /** @param termEnd maps a leadership term to its end position; {@link Long#MAX_VALUE} for the latest term. */
     StaleCanvass(final LongUnaryOperator termEnd)
     {
         this.termEnd = termEnd;
     }
 
-    /** Correct the messages of a datagram of the consensus stream. */
+    /** Rewrites the canvass messages of a consensus datagram in place. */
     void correct(final MutableDirectBuffer datagram, final int length)
     {
         int frame = 0;

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Cuts off the end of a log that the cluster went on without. A leader that crashed may have recorded commands that
- * nobody else has. Aeron Cluster 1.51 counts them as acknowledged copies of what the next leader writes at the same
- * place, until it corrects the node (its issue 2147).
+ * Truncates uncommitted entries from the log of a node that is starting. A crashed leader may hold log entries that
+ * were never replicated. Until they are truncated, Aeron Cluster 1.51 counts them as acknowledgements of the new
+ * leader's entries at the same positions (Aeron issue 2147).
  * <p>
- * The next leader's term begins where its log ended. What this node has beyond that place was never acknowledged.
+ * The next leadership term starts where the new leader's log ended, so entries beyond that were never committed.
  */
 final class StaleTail
 {
@@ -23,12 +23,7 @@ final class StaleTail
     {
     }
 
-    /**
-     * Terms that a node knows, with the places in the log where they begin.
-     *
-     * @param clusterDir of the node.
-     * @return places by term, empty when the node has no log.
-     */
+    /** Returns the base log position of each leadership term in the recording log; empty if the node has no log. */
     static Map<Long, Long> terms(final File clusterDir)
     {
         final Map<Long, Long> terms = new TreeMap<>();
@@ -45,11 +40,10 @@ final class StaleTail
     }
 
     /**
-     * Where a term ended, which is where the next one begins.
+     * Returns the log position at which a term ended, which is the base position of the next one.
      *
-     * @param terms that somebody knows, with the places where they begin.
-     * @param term  to look for.
-     * @return the place in the log, or {@link Long#MAX_VALUE} when none of them is later.
+     * @param terms base positions by leadership term.
+     * @return {@link Long#MAX_VALUE} if there is no later term.
      */
     static long end(final Map<Long, Long> terms, final long term)
     {
@@ -58,11 +52,9 @@ final class StaleTail
     }
 
     /**
-     * Cut the log of a node that starts, when another one knows a later term.
+     * Truncates the log if a peer knows a later leadership term. The archive must be running.
      *
-     * @param configuration of the node, whose archive runs.
-     * @param contexts      of it.
-     * @return length of what was cut off, in bytes.
+     * @return the number of bytes removed.
      */
     static long cut(final NodeConfiguration configuration, final NodeContexts contexts)
     {
@@ -89,7 +81,7 @@ final class StaleTail
     {
         final Map<Long, Long> own = terms(clusterDir);
         final long lastTerm = own.keySet().stream().mapToLong(Long::longValue).max().orElse(Long.MAX_VALUE);
-        // Whoever shares no term belongs to another cluster, and listens there by mistake.
+        // A peer with no term in common belongs to another cluster that uses this address by mistake.
         final long end = others.stream().filter((terms) -> !Collections.disjoint(terms.entrySet(), own.entrySet()))
             .mapToLong((terms) -> end(terms, lastTerm)).min().orElse(Long.MAX_VALUE);
         final long recordingId = lastRecordingId(clusterDir);

@@ -14,24 +14,23 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Holds a starting node back until one of the others leads. A leader that crashed may have recorded commands that were
- * never acknowledged. Once another one leads, {@link StaleTail} can see where its own log ends, and cuts them off.
+ * Delays a starting node until a peer is leader. A crashed leader may hold uncommitted log entries, and {@link
+ * StaleTail} can truncate them only once the next leadership term has begun.
  * <p>
- * When too few of the others run to have a leader among them, there is nothing to wait for. So it is after a loss of
- * power, and when all nodes start for the first time.
+ * The node does not wait if too few peers are running to elect a leader, as after a power loss or on the first start.
  * <p>
- * No node waits for ever while a majority could run with it: a machine may be lost, or two others may not reach each
- * other. An election of theirs has long ended then.
+ * The wait times out if the node would complete a majority, because a machine may be lost or two peers may be
+ * partitioned. Any election among the peers has finished by then.
  */
 final class StartGate
 {
-    /** Path under which each node tells others how far it is. */
+    /** The HTTP path at which each node reports one of the following states. */
     static final String PAGE = "/standing";
-    /** The node leads. */
+    /** The node is the leader. */
     static final String LEADS = "leads";
-    /** It has followed or led since its start, so it may be one of those who elect a leader now. */
+    /** The node has been a follower or the leader since it started, so it may be voting now. */
     static final String RUNS = "runs";
-    /** It has not taken part since its start. */
+    /** The node has not joined the cluster since it started. */
     static final String STARTS = "starts";
 
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -43,13 +42,7 @@ final class StartGate
     {
     }
 
-    /**
-     * Wait until the node may start.
-     *
-     * @param configuration that says how many others must run.
-     * @param isStopping    when nobody wants the node any more.
-     * @return false when it is not wanted.
-     */
+    /** Blocks until the node may start. Returns false if shutdown was requested first. */
     static boolean pass(final NodeConfiguration configuration, final BooleanSupplier isStopping)
     {
         return pass(configuration, PATIENCE_NS + 2 * configuration.peers().leaderTimeout().toNanos(), isStopping);
@@ -93,10 +86,10 @@ final class StartGate
     }
 
     /**
-     * Whether a node may start.
+     * Whether the node may start.
      *
-     * @param required how many others must run.
-     * @param others   how far each other node is, empty for one that does not answer.
+     * @param required the number of peers that must be running.
+     * @param others the state of each peer; empty for one that does not answer.
      */
     static boolean isOpen(final int required, final List<String> others)
     {
@@ -105,13 +98,13 @@ final class StartGate
             (others.contains(LEADS) || Collections.frequency(others, RUNS) < quorum);
     }
 
-    /** Whether enough of the others answer to elect a leader with this node. */
+    /** Whether the peers that answer form a majority with this node. */
     static boolean isMajority(final List<String> others)
     {
         return others.size() - Collections.frequency(others, "") >= (others.size() + 1) / 2;
     }
 
-    /** A node without one has forgotten what it acknowledged, and may not vote in place of the node that it was. */
+    /** A node without a log has lost the entries that it acknowledged, so its vote could elect a stale leader. */
     private static boolean hasLog(final NodeConfiguration configuration)
     {
         return Files.exists(configuration.dataDir().resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
@@ -126,7 +119,7 @@ final class StartGate
     private static String standing(final NodeConfiguration.Member member)
     {
         final String standing = Peer.get(member, PAGE).trim();
-        // Nodes of earlier releases have no such page.
+        // Older releases do not serve this page.
         return standing.isEmpty() && !Peer.get(member, "/livez").isEmpty() ? STARTS : standing;
     }
 

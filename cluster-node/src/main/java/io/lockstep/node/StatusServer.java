@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 
 /**
- * {@code /livez}, {@code /readyz}, {@code /status} and {@code /metrics} over HTTP, on a thread of its own.
+ * Serves {@code /livez}, {@code /readyz}, {@code /status}, {@code /metrics} and the pages for peers, on its own thread.
  */
 final class StatusServer implements AutoCloseable
 {
@@ -117,7 +117,7 @@ final class StatusServer implements AutoCloseable
         respond(exchange, OK, "application/json", statusJson());
     }
 
-    /** For other nodes: how far this one is in the log, then hashes of its event chain, a line each. */
+    /** Serves peers this node's log position, followed by its event chain hashes, one per line. */
     private void onChain(final HttpExchange exchange) throws IOException
     {
         final String query = exchange.getRequestURI().getQuery();
@@ -137,7 +137,7 @@ final class StatusServer implements AutoCloseable
         respond(exchange, null == text ? UNAVAILABLE : OK, Scrape.CONTENT_TYPE, null == text ? "" : text);
     }
 
-    /** Null when the counters are gone. */
+    /** Returns null during shutdown, when the counters may be unmapped. */
     private synchronized String metricsText()
     {
         return isClosed ? null : metrics.text(null == notReadyReason());
@@ -181,13 +181,13 @@ final class StatusServer implements AutoCloseable
         }
     }
 
-    /** Not ready any more; afterwards no counter is read. */
+    /** Reports the node as not ready, and stops reading counters. */
     synchronized void onStopping()
     {
         isClosed = true;
     }
 
-    /** This node takes part no more. */
+    /** Notifies the peers that this node has left the cluster. */
     void onRetired()
     {
         lifelines.retire();

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The time of day for one process, without steps: it runs on with the monotonic clock, and follows the system's clock
- * by a tenth of the time that passes. A system clock that is set would otherwise end sessions, and orders with them,
- * because all time-outs seem over at once. Any thread.
+ * A wall clock that never steps. It advances with the monotonic clock and slews towards the system clock by at most 10
+ * % of the elapsed time. A step of the system clock would otherwise expire all timeouts at once, closing sessions and
+ * cancelling their orders. Thread-safe.
  */
 final class SteadyClock implements ClusterClock
 {
-    /** Of the nodes of this process. */
+    /** Shared by all nodes in this process. */
     static final SteadyClock INSTANCE = new SteadyClock(SteadyClock::systemNs, System::nanoTime);
 
     private static final int SLEW = 10;
@@ -24,10 +24,7 @@ final class SteadyClock implements ClusterClock
     private volatile long slewedAtNs;
     private volatile long offsetNs;
 
-    /**
-     * @param systemNs    time of day, which may step.
-     * @param monotonicNs time that only passes.
-     */
+    /** @param systemNs the wall clock, which may step. */
     SteadyClock(final LongSupplier systemNs, final LongSupplier monotonicNs)
     {
         this.systemNs = systemNs;
@@ -66,7 +63,7 @@ final class SteadyClock implements ClusterClock
         return TimeUnit.NANOSECONDS;
     }
 
-    /** The same in milliseconds, for Aeron's other time-outs. */
+    /** The time in epoch milliseconds, for Aeron's other timeouts. */
     long timeMs()
     {
         return TimeUnit.NANOSECONDS.toMillis(time());

@@ -23,8 +23,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Cuts recorded events where the first broken one begins. A power cut can break some, since the archive does not force
- * them. The log yields again what is cut off.
+ * Truncates the event recording at its first torn frame. The archive does not fsync events, so a power loss can tear
+ * them. Log replay regenerates the truncated events.
  */
 final class TornEvents
 {
@@ -32,11 +32,7 @@ final class TornEvents
     {
     }
 
-    /**
-     * Cut the recording that the node's events go to.
-     *
-     * @param contexts of a node whose archive runs, and whose service does not.
-     */
+    /** Truncates the newest event recording. Call this while the archive runs and before the service starts. */
     static void cut(final NodeContexts contexts)
     {
         try (AeronArchive archive = AeronArchive.connect(contexts.localArchive()))
@@ -59,7 +55,9 @@ final class TornEvents
         }
     }
 
-    /** The archive cuts only where it finds the header of a frame. The page with it may never have been written. */
+    /**
+     * The archive truncates only at a valid frame header, and the page with that header may never have been written.
+     */
     private static void putHeader(final RecordingFiles recording, final long position)
     {
         final long begin = recording.beginOfFile(position);
@@ -84,8 +82,9 @@ final class TornEvents
     }
 
     /**
-     * Cut the files of an archive that does not run, in a recording that has no end. The archive begins a file as soon
-     * as the one before is full, so the end may be in that one. Nothing stays behind it that could be taken for events.
+     * Truncates the segment files of a recording that has no stop position, while the archive is stopped. The archive
+     * creates a segment as soon as the previous one is full, so the end may lie in the previous one. All bytes after
+     * the end are zeroed, so that they cannot be mistaken for events.
      */
     static void cutFile(final RecordingFiles recording) throws IOException
     {
@@ -107,7 +106,7 @@ final class TornEvents
         }
     }
 
-    /** Where the whole events of the last file end. All files before were forced. */
+    /** Returns the position after the last intact event in the last segment. Earlier segments were fsynced. */
     static long endOfWhole(final RecordingFiles recording, final long stopPosition)
     {
         if (stopPosition == recording.startPosition())

@@ -21,13 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Mends the recordings that an archive had not ended when it was killed or lost its power. Aeron looks for the end of
- * each in its last file.
+ * Repairs recordings that were active when the archive was killed or lost power. At start-up, Aeron scans the last
+ * segment of each for its end.
  * <p>
- * It refuses to start when only the first pages of the last frame are on the disk. Nothing of such a frame was
- * acknowledged, so it is cut off. From the log nothing else is cut: what is broken with more behind it is damage.
+ * Aeron fails to start if the last frame is torn, with only its first pages on disk. Such a frame was never
+ * acknowledged, so it is erased. The log is never truncated further: a bad frame with data after it is corruption.
  * <p>
- * Events are cut where the first broken one begins, see {@link TornEvents}.
+ * Events are truncated at the first torn frame, see {@link TornEvents}.
  */
 final class TornRecordings
 {
@@ -40,10 +40,10 @@ final class TornRecordings
     }
 
     /**
-     * Mend all recordings that have no end.
+     * Repairs all recordings that have no stop position. The archive must be stopped.
      *
-     * @param archiveDir of an archive that does not run; may be missing.
-     * @param isForced   whether the archive takes what it finds in its files for forced to the disk.
+     * @param archiveDir may be missing.
+     * @param isForced whether to fsync the repaired segments, because the archive assumes that they are durable.
      */
     static void mend(final Path archiveDir, final boolean isForced)
     {
@@ -118,7 +118,9 @@ final class TornRecordings
         }
     }
 
-    /** A whole frame may end in zeros too. Then its checksum is right. */
+    /**
+     * A frame is torn if a page of it is all zeros and its checksum is wrong. An intact frame may contain zeros too.
+     */
     private static boolean isTorn(final UnsafeBuffer frames, final int frame, final int end)
     {
         boolean isPageMissing = false;
@@ -129,7 +131,7 @@ final class TornRecordings
         return isPageMissing && !isWhole(frames, frame, end);
     }
 
-    /** The archive puts a checksum in place of the session's id. Padding has none, and only its header is written. */
+    /** The archive stores the checksum in the session id field. A padding frame has no checksum. */
     static boolean isWhole(final UnsafeBuffer frames, final int frame, final int end)
     {
         final int content = frame + DataHeaderFlyweight.HEADER_LENGTH;

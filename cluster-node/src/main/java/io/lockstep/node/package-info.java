@@ -1,5 +1,5 @@
 /**
- * The process: configuration, media driver, archive, consensus module and service container in one JVM, who may
- * connect, liveness and status.
+ * The node process: it starts the media driver, archive, consensus module and service container in one JVM, and serves
+ * status and metrics.
  */
 package io.lockstep.node;

@@ -117,7 +117,10 @@ final class AccountIngress
             outcome, money.accountId, money.transferId, available, outcome.held(), OrderStatus.NULL_VAL, core.nowNs());
     }
 
-    /** A repeated hold has the present state and balance. The first ones would show money as held that is free. */
+    /**
+     * Reports the withdrawal's current state and balance. For a repeated hold, the original ones could show released
+     * money as held.
+     */
     private void answerHold(final CommandOutcome outcome)
     {
         if (RejectCode.NONE != outcome.code())

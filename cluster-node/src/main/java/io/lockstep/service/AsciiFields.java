@@ -7,9 +7,7 @@ import org.agrona.MutableDirectBuffer;
 
 import java.nio.ByteOrder;
 
-/**
- * Copies character fields between the wire and the core, eight bytes at a time and without strings.
- */
+/** Copies fixed-length ASCII fields between the wire and the core, eight bytes at a time and without allocating. */
 final class AsciiFields
 {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;

@@ -7,7 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Who asked for a command, and why, as the command's sender says. The texts are recorded byte for byte.
+ * Handles the AttributedCommand envelope, which names the person who requested a command and the reason. Both texts
+ * come from the sender and are recorded verbatim.
  */
 final class Attribution
 {
@@ -24,11 +25,9 @@ final class Attribution
     }
 
     /**
-     * Reads it, and the command that follows it.
+     * Reads the envelope and advances the decoder to the inner command.
      *
-     * @param decoder     of the attribution, then of the command in it.
-     * @param buffer      with the message.
-     * @return NONE when the command can be decoded and a name asks for it, else the reason why not.
+     * @return NONE if the inner command is valid and the requester is named, otherwise the reject code.
      */
     RejectCode wrap(final CommandDecoder decoder, final DirectBuffer buffer)
     {
@@ -40,7 +39,7 @@ final class Attribution
             RejectCode.MALFORMED_MESSAGE;
     }
 
-    /** Printable characters, then zeros. */
+    /** Whether the field holds at least one printable character, followed only by zero padding. */
     private static boolean isName(final DirectBuffer buffer, final int offset)
     {
         int length = 0;
@@ -61,7 +60,7 @@ final class Attribution
         return character >= ' ' && character <= '~';
     }
 
-    /** Records it. What the command does must follow. */
+    /** Emits the CommandAttributed event. It must precede the command's own events. */
     void record(final long accountId)
     {
         events.open(CommandAttributedEncoder.TEMPLATE_ID, CommandAttributedEncoder.BLOCK_LENGTH);

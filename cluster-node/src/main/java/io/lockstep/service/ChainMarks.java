@@ -5,8 +5,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The hash of the event chain after the first command that ends in each block of events. All nodes mark the same
- * places, so they can compare themselves. The service thread writes the last marks, any thread reads them.
+ * Recent checkpoints of the event chain hash, which nodes compare to detect divergence. A checkpoint is taken after the
+ * first command that ends in each block of 1,024 events, so all nodes choose the same events. The service thread
+ * writes; any thread may read.
  */
 public final class ChainMarks
 {
@@ -21,29 +22,21 @@ public final class ChainMarks
     {
     }
 
-    /**
-     * Called after each command.
-     *
-     * @param eventSeq  number of the last event.
-     * @param chainHash after it.
-     */
+    /** Called after each command with its last event. */
     public void onEvents(final long eventSeq, final long chainHash)
     {
         if (eventSeq >>> BLOCK_BITS != block)
         {
             block = eventSeq >>> BLOCK_BITS;
             final int slot = (int)block & CAPACITY - 1;
-            // A reader that sees 0, or another number afterwards, leaves the mark out.
+            // A reader skips the slot if it sees 0, or if the sequence number changes while it reads.
             eventSeqs.set(slot, 0);
             hashes.set(slot, chainHash);
             eventSeqs.set(slot, eventSeq);
         }
     }
 
-    /**
-     * @param eventSeq of an event.
-     * @return the marks after it that are still known: hashes by number of the event.
-     */
+    /** Returns the retained hashes after the given event, keyed by event sequence number. */
     public SortedMap<Long, Long> after(final long eventSeq)
     {
         final SortedMap<Long, Long> marks = new TreeMap<>();

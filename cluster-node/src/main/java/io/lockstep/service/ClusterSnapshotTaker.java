@@ -15,8 +15,8 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes Aeron's own parts of a snapshot, byte for byte as the consensus module and the service container do. A test
- * compares them with what those wrote.
+ * Writes Aeron's own snapshot records, byte for byte as the consensus module and the service container do. A test
+ * compares the output with Aeron's.
  */
 final class ClusterSnapshotTaker extends SnapshotTaker
 {
@@ -26,12 +26,6 @@ final class ClusterSnapshotTaker extends SnapshotTaker
     private final LogMark mark;
     private final int appVersion;
 
-    /**
-     * @param publication  that is recorded.
-     * @param idleStrategy for waiting.
-     * @param mark         where the snapshot is taken.
-     * @param appVersion   that the nodes run with.
-     */
     ClusterSnapshotTaker(
         final ExclusivePublication publication,
         final IdleStrategy idleStrategy,
@@ -88,7 +82,7 @@ final class ClusterSnapshotTaker extends SnapshotTaker
             .correlationId(correlationId).deadline(deadline).encodedLength());
     }
 
-    /** What the container writes before the service does. */
+    /** Writes the client sessions, which the service container puts before the service's own records. */
     void takeSessions(final Iterable<ClientSession> sessions)
     {
         markBegin(SERVICE, mark.logPosition(), mark.leadershipTermId(), 0, TimeUnit.NANOSECONDS, appVersion);

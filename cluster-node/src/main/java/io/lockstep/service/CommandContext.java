@@ -1,20 +1,18 @@
 package io.lockstep.service;
 
-/**
- * The current command. Events and replies refer to it. The object is reused.
- */
+/** Holds the command being processed, for its events and replies to refer to. The object is reused. */
 final class CommandContext
 {
-    /** Session that sent it; null when no message caused the command. */
+    /** The sender's session; null if no message caused the command. */
     ConnectedSession session;
     /** The client's id of this command. */
     long correlationId;
-    /** Template id of its message; 0 when there is none or it could not be read. */
+    /** The message's template id; 0 if there is no message or it could not be read. */
     int templateId;
-    /** Position of the log after it. */
+    /** The log position after the command. */
     long logPosition;
-    /** Whether it came with an idempotency key, so that its session serves many users. */
+    /** Whether the command has an idempotency key, which marks a session shared by many users. */
     boolean isForwarded;
-    /** Its result, collected from the answer. */
+    /** The command's result, filled in as the reply is built. */
     final Verdict verdict = new Verdict();
 }

@@ -24,12 +24,7 @@ final class CommandDecoder
     private long correlationId;
     private long accountId;
 
-    /**
-     * @param buffer with the message.
-     * @param offset of its header.
-     * @param length of the message, not negative.
-     * @return NONE when the message can be decoded, else the reason why not.
-     */
+    /** Returns NONE if the message is a valid command, otherwise the reject code. The length must not be negative. */
     RejectCode wrap(final DirectBuffer buffer, final int offset, final int length)
     {
         templateId = 0;
@@ -71,13 +66,13 @@ final class CommandDecoder
         return RejectCode.NONE;
     }
 
-    /** Moves on from an envelope to the command in it. */
+    /** Advances from an envelope to the command inside it. */
     RejectCode unwrap(final DirectBuffer buffer)
     {
         return wrap(buffer, body + blockLength, limit - body - blockLength);
     }
 
-    /** Whether another command may follow, and there is room for one. */
+    /** Whether the message is an envelope with bytes left for an inner command. */
     private boolean isFollowed(final CommandKind known, final int bodyLength)
     {
         return known.isEnvelope() && bodyLength > blockLength;

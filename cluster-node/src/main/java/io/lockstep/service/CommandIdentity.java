@@ -24,11 +24,11 @@ import io.lockstep.sbe.client.WithdrawDecoder;
 import java.util.Arrays;
 
 /**
- * How a copy of a command is recognised when it has no idempotency key.
+ * Defines how a duplicate of a command is recognised when it has no idempotency key.
  *
- * @param scope             of the comparison.
- * @param requestTimeOffset in the command's block, or {@link #ABSENT}.
- * @param requestIdOffset   of the id that a CommandResult repeats, or {@link #ABSENT}.
+ * @param scope the fields to compare.
+ * @param requestTimeOffset the request time's offset in the command's block, or {@link #ABSENT}.
+ * @param requestIdOffset the offset of the id that a CommandResult echoes, or {@link #ABSENT}.
  */
 record CommandIdentity(Scope scope, int requestTimeOffset, int requestIdOffset)
 {
@@ -37,24 +37,29 @@ record CommandIdentity(Scope scope, int requestTimeOffset, int requestIdOffset)
     private static final CommandIdentity[] BY_KIND =
         Arrays.stream(CommandKind.values()).map(CommandIdentity::create).toArray(CommandIdentity[]::new);
 
-    /** The fields that a copy shares with the first. */
+    /** The fields that a duplicate shares with the original command. */
     enum Scope
     {
-        /** All but the correlation id: clients are told to repeat an order with its request time. */
+        /** All fields but the correlation id, because clients retry an order with its original request time. */
         ORDER,
-        /** As ORDER. */
+        /** The same fields as {@link #ORDER}. */
         MOVE,
-        /** As ORDER. */
+        /** The same fields as {@link #ORDER}. */
         MONEY,
-        /** All. Two such commands may be equal within one tick of a coarse clock. */
+        /**
+         * All fields, including the correlation id: two distinct commands may otherwise match within one clock tick.
+         */
         CHANGE,
-        /** As CHANGE. */
+        /** The same fields as {@link #CHANGE}. */
         COMPLETION,
-        /** All, and the session: these have no request time, and every client's correlation ids begin alike. */
+        /**
+         * All fields and the session id: these commands have no request time, and clients use overlapping correlation
+         * ids.
+         */
         ADMINISTRATION,
         /** Only the idempotency key. */
         KEY,
-        /** None: every copy is applied, and that is harmless. */
+        /** Not deduplicated, because applying the command again is harmless. */
         NONE
     }
 
@@ -68,7 +73,7 @@ record CommandIdentity(Scope scope, int requestTimeOffset, int requestIdOffset)
         return Scope.MONEY == scope || Scope.COMPLETION == scope;
     }
 
-    /** Without a default, so that a new command does not compile until it has a row. */
+    /** The switch has no default, so a new command does not compile until it has a case. */
     private static CommandIdentity create(final CommandKind kind)
     {
         return switch (kind)

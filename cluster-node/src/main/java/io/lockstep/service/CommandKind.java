@@ -39,8 +39,8 @@ import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
 
 /**
- * The commands of the client protocol. Each row has the codec, the place of the account id, and the roles that may send
- * the command. A TRADER may send it only for its own accounts.
+ * The commands of the client protocol, each with its template id, block length, account id offset and permitted roles.
+ * A TRADER may send a command only for its own accounts.
  */
 enum CommandKind
 {
@@ -106,10 +106,10 @@ enum CommandKind
     SET_FEES(SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.BLOCK_LENGTH, CommandKind.NO_ACCOUNT, Role.ADMIN),
     SET_ORDER_RATES(CommandKind.LEVEL_1, SetOrderRatesDecoder.TEMPLATE_ID, SetOrderRatesDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
-    /** With another command in it, whose rights its sender needs. */
+    /** An envelope. The sender needs the rights for the inner command. */
     ATTRIBUTED_COMMAND(CommandKind.LEVEL_4, AttributedCommandDecoder.TEMPLATE_ID, AttributedCommandDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT),
-    /** With another command in it, whose rights its sender needs besides. */
+    /** An envelope. The sender needs one of these roles and the rights for the inner command. */
     IDEMPOTENT_COMMAND(CommandKind.LEVEL_5, IdempotentCommandDecoder.TEMPLATE_ID, IdempotentCommandDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.CASHIER, Role.ADMIN),
     REJECT_REQUEST(CommandKind.LEVEL_5, RejectRequestDecoder.TEMPLATE_ID, RejectRequestDecoder.BLOCK_LENGTH,
@@ -120,22 +120,18 @@ enum CommandKind
         CommandKind.NO_ACCOUNT, Role.BRIDGE);
 
     static final int NO_ACCOUNT = -1;
-    /** Added since the first release. */
+    /** Feature levels. A command without a level belongs to the first release. */
     static final int LEVEL_1 = 1;
-    /** Added since the release of level 1. */
     static final int LEVEL_2 = 2;
-    /** Added since the release of level 2. */
     static final int LEVEL_3 = 3;
-    /** Added since the release of level 3. */
     static final int LEVEL_4 = 4;
-    /** Added since the release of level 4. */
     static final int LEVEL_5 = 5;
 
     private static final CommandKind[] BY_TEMPLATE_ID = new CommandKind[1 << Byte.SIZE];
 
-    /** The cluster takes it from this {@link io.lockstep.sbe.FeatureLevel} on. */
+    /** The lowest {@link io.lockstep.sbe.FeatureLevel} at which the cluster accepts the command. */
     final int featureLevel;
-    /** Least length of its body in bytes. A longer body is accepted. */
+    /** The minimum body length in bytes. A longer body is accepted. */
     final int blockLength;
     /** Offset of the account id in its body, or {@link #NO_ACCOUNT}. */
     final int accountIdOffset;

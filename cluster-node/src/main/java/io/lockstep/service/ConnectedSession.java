@@ -10,7 +10,7 @@ final class ConnectedSession
 {
     private final ClientSession clientSession;
     private final Principal principal;
-    /** Null until the session is behind for the first time. */
+    /** Null until the session is first back pressured. */
     private WaitingReplies waitingReplies;
 
     ConnectedSession(final ClientSession clientSession, final Principal principal)
@@ -35,7 +35,10 @@ final class ConnectedSession
         return principal;
     }
 
-    /** Whether replies wait for it. Nodes disagree about this, so no state may depend on it. */
+    /**
+     * Whether the session has a backlog of replies. This differs between nodes, so replicated state must not depend on
+     * it.
+     */
     boolean isBehind()
     {
         return null != waitingReplies && !waitingReplies.isEmpty();

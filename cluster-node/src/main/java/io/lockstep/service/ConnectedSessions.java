@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * The open sessions. Sessions of traders are also in a list, because all of them get the reports of their accounts.
- */
+/** The open client sessions. Trader sessions are also listed separately, for routing execution reports. */
 final class ConnectedSessions
 {
     private final Long2ObjectHashMap<ConnectedSession> byId = new Long2ObjectHashMap<>();

@@ -16,20 +16,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What Aeron's consensus module keeps in its snapshots. All of it follows from the log and from the timers that the
- * service sets: a service that sent messages into the log would need more. Single-threaded.
+ * Mirrors the state that Aeron's consensus module saves in a snapshot. That state can be derived from the log and the
+ * service's timers, provided that the service never appends messages to the log. Single-threaded.
  */
 final class ConsensusState
 {
     /**
-     * A session as the consensus module knows it.
+     * The consensus module's record of a session.
      *
-     * @param id               of the session.
-     * @param correlationId    of the client's request for it.
-     * @param openedPosition   of the log after the entry that opened it.
-     * @param closeReason      NULL_VAL unless it is being closed.
-     * @param responseStreamId as the client asked.
-     * @param responseChannel  as the client asked.
+     * @param correlationId the id of the client's connect request.
+     * @param openedPosition the log position after the session's open event.
+     * @param closeReason NULL_VAL unless the session is closing.
      */
     record Session(
         long id,
@@ -44,11 +41,11 @@ final class ConsensusState
     private final TreeMap<Long, Session> sessions = new TreeMap<>();
     private final Map<Long, Long> deadlines = new LinkedHashMap<>();
     private long nextSessionId = 1;
-    /** Ids of messages that services send into the log; with them Aeron finds those that it has already. */
+    /** Sequence numbers with which Aeron deduplicates messages that services append to the log. */
     private long logServiceSessionId = Long.MIN_VALUE;
     private long nextServiceSessionId = logServiceSessionId + 1;
 
-    /** Take a record of a snapshot. */
+    /** Applies one record of a consensus module snapshot. */
     void onRecord(final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset)
     {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;

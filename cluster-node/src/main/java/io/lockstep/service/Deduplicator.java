@@ -13,21 +13,21 @@ import org.agrona.DirectBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Gives a copy of a command the verdict of the first copy. A client resends a command whose answer is late, and acts
- * on the first answer that it gets. If the core judged each copy anew, a rejected withdrawal could be paid a moment
- * later, and an applied amendment could be reported as rejected. A copy therefore never changes state and emits no
- * event. Allocates nothing.
+ * Makes commands idempotent: a duplicate gets the original's stored result, its verdict. A client resends a command
+ * after a timeout and acts on the first reply. If the core evaluated each duplicate afresh, a rejected withdrawal could
+ * be paid a moment later, and an applied amendment could be reported as rejected. A duplicate therefore never changes
+ * state or emits an event. Allocates nothing.
  */
 final class Deduplicator
 {
-    /** How a command relates to the remembered verdicts. */
+    /** The outcome of looking a command up in the stored verdicts. */
     enum Identity
     {
-        /** It must be applied, and then be passed to {@link #remember}. */
+        /** Not a duplicate: apply the command, then call {@link #remember}. */
         FIRST,
-        /** It copies an applied money command. The core knows its transfer id, and answers it as a duplicate. */
+        /** A duplicate of an applied money command. The core recognises its transfer id and replies accordingly. */
         APPLIED_MONEY,
-        /** It is a copy, or may be one whose verdict was evicted. {@link #answerCopy} answers it. */
+        /** A duplicate, or possibly one whose verdict was evicted: call {@link #answerCopy}. */
         COPY
     }
 
@@ -65,20 +65,20 @@ final class Deduplicator
         this.verdicts = verdicts;
     }
 
-    /** Of the current command. */
+    /** The current command's idempotency key. */
     IdempotencyKey idempotencyKey()
     {
         return idempotencyKey;
     }
 
-    /** Looks the current command up. The time must have been applied. */
+    /** Looks up the current command. The core's time must already be advanced. */
     Identity identify(final CommandDecoder decoder, final DirectBuffer buffer)
     {
         identity = CommandIdentity.of(decoder.kind());
         command.verdict.clearResult();
         command.verdict.accountId = decoder.accountId();
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
-        // Money is also known by its own fields, because a caller may repeat its request time under another key.
+        // Money commands are also matched by their fields, because a caller may retry under another key.
         hasOwnKey = core.featureLevel() >= Verdicts.FEATURE_LEVEL && (!isKeyed || Scope.MONEY == identity.scope()) &&
             hashFields(decoder, buffer);
         isEvicted = false;
@@ -105,7 +105,10 @@ final class Deduplicator
         return isEvicted ? Identity.COPY : Identity.FIRST;
     }
 
-    /** A copy with a later request time is still fresh when the first verdict expires, so it needs its own. */
+    /**
+     * A duplicate with a later request time is still valid when the original's verdict expires, so it gets its own
+     * verdict.
+     */
     private void rememberCopyOfReject()
     {
         if (hasOwnKey && RejectCode.BUSY != first.code && !verdicts.moneyRejects.find(ownKey, ownDigest, scratch))
@@ -123,7 +126,7 @@ final class Deduplicator
         return identity.isMoney() && !first.isRejected() ? Identity.APPLIED_MONEY : Identity.COPY;
     }
 
-    /** Returns false for a command that its fields do not identify. */
+    /** Computes the command's key and digest from its fields. Returns false if its fields do not identify it. */
     private boolean hashFields(final CommandDecoder decoder, final DirectBuffer buffer)
     {
         final Scope scope = identity.scope();
@@ -147,7 +150,7 @@ final class Deduplicator
         }
         if (Scope.ADMINISTRATION == scope)
         {
-            // Another command with this correlation id hides the verdict, so a client that reuses its ids is served.
+            // A different command with this correlation id replaces the verdict, so clients may reuse their ids.
             ownKey = stir(stir(secret(), command.session.id()), command.correlationId);
             ownDigest = hash;
         }
@@ -159,7 +162,7 @@ final class Deduplicator
         return true;
     }
 
-    /** Traders do not know the chain id, so they cannot aim keys at one bucket. */
+    /** The hash seed. Traders do not know the chain id, so they cannot craft colliding keys. */
     private long secret()
     {
         return core.chainId();
@@ -171,7 +174,7 @@ final class Deduplicator
         return mixed ^ mixed >>> 32;
     }
 
-    /** Whether the current money command may copy a rejected one whose verdict was evicted. */
+    /** Whether the current money command may duplicate a rejected one whose verdict was evicted. */
     boolean mayBeForgottenMoneyCopy()
     {
         final VerdictLog log = verdicts.moneyRejects;
@@ -184,7 +187,7 @@ final class Deduplicator
         events.endCommand();
         if (isEvicted)
         {
-            // This template id tells the client that the reject is no verdict on the request.
+            // The envelope's template id signals to the client that the original's outcome is unknown.
             command.templateId = IdempotentCommandDecoder.TEMPLATE_ID;
             replies.refuse(RejectCode.STALE_REQUEST, decoder.accountId(), core.nowNs());
             return;
@@ -199,7 +202,7 @@ final class Deduplicator
             }
             if (!isKeyed && Scope.CHANGE != identity.scope())
             {
-                // Released clients take any other result for an order as a reject, and this one as unknown.
+                // Released clients treat STALE_REQUEST as an unknown outcome, and any other result as a reject.
                 first.code = RejectCode.STALE_REQUEST;
             }
         }
@@ -218,7 +221,7 @@ final class Deduplicator
         replies.refuse(idempotencyKey.rejectCode, Quantities.NULL_VALUE, core.nowNs());
     }
 
-    /** Stores the verdict on the current command, which was a first copy. */
+    /** Stores the verdict of the current command, which is not a duplicate. */
     void remember()
     {
         final Verdict verdict = command.verdict;
@@ -229,7 +232,7 @@ final class Deduplicator
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.requests,
                 requestKey, idempotencyKey.low, idempotencyKey.requestTimeNs);
         }
-        // BUSY means "try again", so it binds the copies of one request, and not a retry with the same request time.
+        // BUSY is retryable: store it under the idempotency key only, so that a retry with a new key is evaluated.
         final boolean isRetryable = isKeyed && RejectCode.BUSY == verdict.code;
         if (hasOwnKey && !isRetryable && (isMoneyReject || !identity.isMoney()))
         {

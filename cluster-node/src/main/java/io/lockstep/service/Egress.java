@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends replies to sessions, and never waits for one. What a session does not take at once waits its turn, and is sent
- * between commands. A session whose replies need more than {@link WaitingReplies#MAX_BYTES} is closed, through the log.
+ * Sends replies to client sessions without blocking. Replies to a back-pressured session are queued and sent between
+ * commands. A session whose backlog exceeds {@link WaitingReplies#MAX_BYTES} is closed through the log.
  * <p>
- * No state depends on whether a reply was sent, because followers send none.
+ * Replicated state never depends on whether a reply was sent, because followers send none.
  */
 class Egress
 {
@@ -38,7 +38,7 @@ class Egress
         return Cluster.Role.LEADER == cluster.role();
     }
 
-    /** Whether a session is close to being closed for its backlog. */
+    /** Whether a session's backlog is near the limit at which the session is closed. */
     boolean isNearlyFull(final ConnectedSession session)
     {
         return session.isBehind() && session.waitingReplies().isNearlyFull();
@@ -85,7 +85,7 @@ class Egress
         return !behind.isEmpty();
     }
 
-    /** Sends what waits and can be taken. Called between commands. Returns the number of bytes that left. */
+    /** Sends queued replies without blocking. Called between commands. Returns the number of bytes sent. */
     int sendWaiting(final long leadershipTermId)
     {
         int sent = 0;
@@ -108,7 +108,7 @@ class Egress
         return sent;
     }
 
-    /** Drops what waits for a session that is gone, or has another leader. */
+    /** Drops a session's backlog when the session closes or the leader changes. */
     void forget(final ConnectedSession session)
     {
         behind.remove(session);

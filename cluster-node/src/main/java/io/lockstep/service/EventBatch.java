@@ -11,16 +11,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import static org.agrona.UnsafeApi.putLong;
 
-/**
- * Neighbouring events of one term in the format of Aeron's log, until they are published together.
- */
+/** Buffers consecutive events of one term as Aeron data frames, so that they can be published as one block. */
 final class EventBatch
 {
-    /** Takes whole frames, as {@link io.aeron.ExclusivePublication#offerBlock} does. */
+    /** Accepts complete frames, as {@link io.aeron.ExclusivePublication#offerBlock} does. */
     @FunctionalInterface
     interface Target
     {
-        /** Returns the new position of the stream, or why there is none. */
+        /** Returns the new stream position, or a negative Aeron error code. */
         long offerBlock(MutableDirectBuffer frames, int offset, int length);
     }
 
@@ -35,24 +33,23 @@ final class EventBatch
     private final long address = frames.addressOffset();
     private final long sessionId;
     private final Target target;
-    /** Position of the first frame in the stream. */
+    /** The stream position of the first frame. */
     private long startPosition;
-    /** Position up to which there is room, in this buffer and in the term. */
+    /** The stream position at which the buffer or the term is full, whichever comes first. */
     private long limitPosition;
     private long claimedPosition;
     private long committedPosition;
 
     /**
-     * @param sessionId of the publication.
-     * @param position  of the stream.
-     * @param target    that is at this position.
+     * @param sessionId the publication's session id.
+     * @param position the target's current stream position.
      */
     EventBatch(final int sessionId, final long position, final Target target)
     {
         this.sessionId = (long)sessionId << Integer.SIZE;
         this.target = target;
         restart(position);
-        // The first event may begin a term or a file, which its writer must see to.
+        // Start full, so that the writer checks whether the first event begins a new term or segment.
         limitPosition = position;
     }
 
@@ -67,7 +64,7 @@ final class EventBatch
         return committedPosition;
     }
 
-    /** Whether an event that ends here fits. If not, publish the batch and {@link #restart} it. */
+    /** Whether an event that ends at this position fits. If not, publish the batch and {@link #restart} it. */
     boolean reaches(final long endPosition)
     {
         return endPosition <= limitPosition;
@@ -83,11 +80,10 @@ final class EventBatch
     }
 
     /**
-     * Add an event. It belongs to the batch when it is committed.
+     * Reserves a frame for an event, which joins the batch on {@link #commit}.
      *
-     * @param endPosition of the stream after the event. The batch must reach it.
-     * @param eventLength in bytes.
-     * @return address of the event.
+     * @param endPosition the stream position after the event; {@link #reaches} must be true for it.
+     * @return the event's address.
      */
     long claim(final long endPosition, final int eventLength)
     {
@@ -96,7 +92,7 @@ final class EventBatch
         Invariants.require(position + frameLength == endPosition, "the stream is where its events put it");
         claimedPosition = endPosition;
         final long frame = address + position - startPosition;
-        // An event need not fill its frame. What is left is zero, as in Aeron's log.
+        // Zero the frame's alignment padding, as in Aeron's log buffer.
         for (int at = DataHeaderFlyweight.HEADER_LENGTH + eventLength & -Long.BYTES; at < frameLength; at += Long.BYTES)
         {
             putLong(frame + at, 0);
@@ -110,22 +106,22 @@ final class EventBatch
         return frame + DataHeaderFlyweight.HEADER_LENGTH;
     }
 
-    /** The event that was added last is complete. */
+    /** Commits the last claimed event. */
     void commit()
     {
         committedPosition = claimedPosition;
     }
 
-    /** Whether there are events, and all are committed. */
+    /** Whether the batch has events and all of them are committed. */
     boolean isReady()
     {
         return committedPosition > startPosition && committedPosition == claimedPosition;
     }
 
     /**
-     * Publish the committed events. One that is not committed is dropped.
+     * Publishes the committed events and drops an uncommitted one.
      *
-     * @return the new position of the stream, or why there is none.
+     * @return the new stream position, or a negative Aeron error code.
      */
     long offer()
     {
@@ -134,7 +130,7 @@ final class EventBatch
         if (position >= 0)
         {
             Invariants.require(position == committedPosition, "the stream is where its events put it");
-            // The limit stays, so that no event gets into the next term unnoticed.
+            // Keep the limit, so that an event cannot cross into the next term unchecked.
             startPosition = position;
             claimedPosition = position;
         }

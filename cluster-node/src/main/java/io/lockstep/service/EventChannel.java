@@ -1,21 +1,18 @@
 package io.lockstep.service;
 
-/**
- * The stream that events are written to, outside of the heap.
- */
+/** The off-heap stream to which events are written. */
 interface EventChannel
 {
     /**
-     * Claim space for the next event. This waits without a time limit. The caller must fill the space and then call
-     * {@link #commit}.
+     * Claims space for the next event, blocking without a timeout. The caller must fill it and call {@link #commit}.
      *
-     * @param endPosition of the stream after the event.
-     * @param length      of the event in bytes.
-     * @return address of the space.
-     * @throws org.agrona.concurrent.AgentTerminationException when the stream is no longer recorded.
+     * @param endPosition the stream position after the event.
+     * @param length the event's length in bytes.
+     * @return the address of the space.
+     * @throws org.agrona.concurrent.AgentTerminationException if the stream is no longer recorded.
      */
     long claim(long endPosition, int length);
 
-    /** The event that was claimed last is complete. */
+    /** Commits the last claimed event. */
     void commit();
 }

@@ -12,20 +12,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
 /**
- * Forces the recorded events to disk beside trading, many blocks at a time. The archive would force each block, and the
- * log would wait for that.
+ * Fsyncs recorded events in batches on a background thread. The archive would fsync every block and delay the log.
  * <p>
- * Events follow from the log, of which each entry is forced before it counts. So after a power cut the log yields again
- * the events that are missing, if two rules hold:
+ * Events are derived from the log, which is fsynced before commit. After a power loss, log replay regenerates the
+ * missing events, provided that two rules hold:
  * <ul>
- * <li>No snapshot is newer than the forced events, because the log is replayed from there.</li>
- * <li>No event begins a file before the files until then are forced. The archive looks for the end of a recording in
- * its last file only.</li>
+ * <li>No snapshot is ahead of the fsynced events, because replay starts at the snapshot.</li>
+ * <li>No event starts a segment file until the earlier segments are fsynced, because the archive looks for the end of a
+ * recording only in its last segment.</li>
  * </ul>
  */
 public final class EventDisk implements AutoCloseable
 {
-    /** Of a service whose archive forces events as all else. */
+    /** Does nothing: for a service whose archive fsyncs events like any other recording. */
     static final EventDisk NONE = new EventDisk(null, (level) -> {}, 0, null, null);
 
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -42,11 +41,10 @@ public final class EventDisk implements AutoCloseable
     private volatile boolean isClosed;
 
     /**
-     * @param archiveDir       of the node's archive.
-     * @param archiveSyncLevel sets how the archive forces the recordings that begin from then on.
-     * @param syncLevel        of all other recordings. At 0 nothing is forced here either.
-     * @param threads          makes the thread, whose end before {@link #close} is a failure of the node.
-     * @param errorHandler     told when the disk does not take the events.
+     * @param archiveSyncLevel sets the archive's sync level for recordings that start afterwards.
+     * @param syncLevel the sync level of all other recordings. At 0, events are not fsynced either.
+     * @param threads creates the fsync thread. The node fails if that thread ends before {@link #close}.
+     * @param errorHandler receives I/O errors.
      */
     public EventDisk(
         final Path archiveDir,
@@ -63,10 +61,10 @@ public final class EventDisk implements AutoCloseable
     }
 
     /**
-     * Begin a recording that the archive does not force. No other recording may begin meanwhile. None does while the
-     * service starts, since the consensus module waits for it.
+     * Starts a recording that the archive does not fsync. No other recording may start meanwhile. That holds during
+     * service start-up, because the consensus module waits for the service.
      *
-     * @param begin returns when the archive has begun.
+     * @param begin starts the recording and returns once the archive has created it.
      */
     void beginUnforced(final Runnable begin)
     {
@@ -81,13 +79,7 @@ public final class EventDisk implements AutoCloseable
         }
     }
 
-    /**
-     * Force what is recorded from now on.
-     *
-     * @param archive     that records.
-     * @param recordingId of the events.
-     * @param position    that it has reached.
-     */
+    /** Starts fsyncing the recording from its current position. */
     void start(final AeronArchive archive, final long recordingId, final long position)
     {
         if (syncLevel > 0)
@@ -108,17 +100,14 @@ public final class EventDisk implements AutoCloseable
     }
 
     /**
-     * @param position of the stream.
-     * @return the position that must be forced before another file begins.
+     * Returns the end of the segment that contains this position. It must be fsynced before the next segment starts.
      */
     long endOfFile(final long position)
     {
         return null == files ? Long.MAX_VALUE : files.endOfFile(position);
     }
 
-    /**
-     * @param position up to which the archive has written the events.
-     */
+    /** Reports the position up to which the archive has written events. */
     void onRecorded(final long position)
     {
         if (position > recordedPosition)
@@ -127,12 +116,7 @@ public final class EventDisk implements AutoCloseable
         }
     }
 
-    /**
-     * Any thread may call this.
-     *
-     * @param position of the stream.
-     * @return whether the events before it are on the disk. If not, they soon are.
-     */
+    /** Whether the events before this position are fsynced. If not, triggers an fsync. Thread-safe. */
     public boolean isForced(final long position)
     {
         if (forcedPosition >= position)
@@ -166,7 +150,7 @@ public final class EventDisk implements AutoCloseable
         }
     }
 
-    /** Forces the rest. */
+    /** Fsyncs the remaining events and stops the thread. */
     @Override
     public void close()
     {

@@ -16,8 +16,8 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
 /**
- * Passes every event to two listeners. The recorded stream must be the first, because reports need the event's sequence
- * number.
+ * Forwards every event to two listeners. The event stream's encoder must be first, because execution reports need the
+ * event's sequence number.
  */
 final class EventFanOut implements ExchangeEvents
 {

@@ -10,8 +10,8 @@ import io.lockstep.sbe.event.OrderReplacedEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
 
 /**
- * Checks that fields which {@link EventEncoder} writes as one word are neighbours in the schema. A node must not start
- * with any other schema.
+ * Verifies that fields which {@link EventEncoder} writes as one 64-bit word are adjacent in the SBE schema. Otherwise
+ * the node fails to start.
  */
 final class EventLayout
 {
@@ -47,7 +47,7 @@ final class EventLayout
         requirePlaces(TradeEncoder.takerSideEncodingOffset(), 1, TradeEncoder.auctionEncodingOffset());
     }
 
-    /** Checks that the other fields follow the first at equal distances. */
+    /** Checks that the other field offsets follow the first at a fixed stride. */
     private static void requirePlaces(final int first, final int distance, final int... others)
     {
         for (int i = 0; i < others.length; i++)

@@ -87,7 +87,7 @@ final class EventPublisher
         status.onEventsStored(ackedPosition);
     }
 
-    /** Sets the stream to write to and the end of what was recorded before. Call it before the first command. */
+    /** Sets the output stream and the end of the existing recording. Call this before the first command. */
     void start(final EventChannel channel, final RecordedTail recorded)
     {
         this.channel = channel;
@@ -122,7 +122,7 @@ final class EventPublisher
         isReplaying = eventPosition < recordedPosition;
     }
 
-    /** Counts a refused command, unless that was done before the process started. */
+    /** Counts a rejected command, unless it is being replayed after a restart. */
     void countRefusal(final RejectCode code)
     {
         if (RejectCode.NONE != code && !isReplaying)
@@ -145,7 +145,7 @@ final class EventPublisher
         status.onEvents(eventSeq, eventPosition, chainHash);
     }
 
-    /** Records the progress of settlement. Values that go back or beyond the last event are ignored. */
+    /** Records the bridge's acknowledgement. Values that go backwards or beyond the last event are ignored. */
     void acknowledge(final long ackedEventSeq, final long ackedPosition)
     {
         if (ackedEventSeq > this.ackedEventSeq && ackedEventSeq <= eventSeq && ackedPosition <= eventPosition)
@@ -191,11 +191,10 @@ final class EventPublisher
     }
 
     /**
-     * Begin the next event and write its headers.
+     * Starts the next event and writes its headers.
      *
-     * @param templateId  of the event.
-     * @param blockLength of its body in bytes.
-     * @return address of its body. The memory is not zeroed, so the caller must write every field, reserved ones too.
+     * @return the address of its body. The memory is not zeroed, so the caller must write every field, even reserved
+     *     ones.
      */
     long open(final int templateId, final int blockLength)
     {

@@ -20,19 +20,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The event stream of this node: an IPC publication that the node's own archive records.
+ * This node's event stream: an IPC publication that the node's own archive records.
  * <p>
- * At the start, the recording that covers the position of the state is extended at its end. Without such a recording a
- * new one starts at the position of the state. That happens on a new node, after a lost tail, and after a snapshot from
- * another node. Consumers find the missing part on the other nodes, at the same positions.
+ * At start-up, the recording that covers the state's event position is extended. If there is none, a new recording
+ * starts at that position. That happens on a new node, after a lost tail, and after loading another node's snapshot.
+ * Consumers find the missing range on the other nodes, at the same positions.
  * <p>
- * The archive does not force the events of the profile {@code durable}, see {@link EventDisk}.
+ * With the profile {@code durable}, {@link EventDisk} fsyncs the events instead of the archive.
  * <p>
- * The archive writes one large block for a fraction of what many small ones cost. So events are published a thousand
- * times a second at most.
+ * Events are batched for up to a millisecond, because the archive writes one large block much faster than many small
+ * ones.
  * <p>
- * The recording of an older release may end with padding, in place of an event that was never finished. That padding is
- * cut off, because the next event must begin right after the last recorded one.
+ * A recording from an older release may end with padding in place of an unfinished event. That padding is truncated,
+ * because the next event must directly follow the last recorded one.
  */
 final class EventRecording implements RecordedChannel
 {
@@ -49,23 +49,21 @@ final class EventRecording implements RecordedChannel
     private final EventDisk disk;
     private final EventBatch batch;
     private long endOfFile;
-    /** A claim at the end of a term only makes Aeron begin the next one. */
+    /** Never filled: it only serves to make Aeron rotate to the next term. */
     private final BufferClaim unused = new BufferClaim();
     private long publishedNs = System.nanoTime() - INTERVAL_NS;
 
     /**
-     * Start the stream and wait until it is being recorded.
+     * Starts the stream and waits until it is being recorded.
      *
-     * @param cluster       that the service runs in.
-     * @param eventPosition position of the stream that belongs to the state.
-     * @param disk          that the events are forced to.
+     * @param eventPosition the stream position of the restored state.
      */
     EventRecording(final Cluster cluster, final long eventPosition, final EventDisk disk)
     {
         this(cluster.aeron(), cluster.context().archiveContext(), cluster.idleStrategy(), eventPosition, disk);
     }
 
-    /** The same outside of a cluster. */
+    /** Starts the stream without a cluster. */
     EventRecording(
         final Aeron aeron,
         final AeronArchive.Context archiveContext,
@@ -139,7 +137,7 @@ final class EventRecording implements RecordedChannel
         }
         await(archive, "event stream is recorded",
             () -> CountersReader.NULL_COUNTER_ID != recordingCounter(archive));
-        // The counter comes first. The archive answers when it has made the recording too.
+        // The counter appears before the recording exists. This request returns only once it does.
         archive.getRecordingPosition(RecordingPos.getRecordingId(counters, recordingCounter(archive)));
     }
 
@@ -195,7 +193,7 @@ final class EventRecording implements RecordedChannel
     {
         if (begin != batch.position())
         {
-            // A claim that the last term has no room for makes Aeron fill that term up.
+            // A claim that does not fit makes Aeron pad the current term and rotate.
             for (long result = 0; Publication.ADMIN_ACTION != result; await(result))
             {
                 result = publication.tryClaim(length, unused);
@@ -234,8 +232,8 @@ final class EventRecording implements RecordedChannel
     /**
      * {@inheritDoc}
      * <p>
-     * Aeron calls the service's background work also while a command waits for something. So this never waits, and an
-     * event that is not complete stays.
+     * Aeron also runs the service's background work while a command is blocked. This method therefore never blocks, and
+     * never publishes a batch with an uncommitted event.
      */
     @Override
     public int publish(final long nowNs)
@@ -275,7 +273,10 @@ final class EventRecording implements RecordedChannel
         return recorded() >= position && disk.isForced(position);
     }
 
-    /** The counter of a recording that has ended may already count something else. */
+    /**
+     * Returns the recorded position, or NULL_POSITION once the recording has stopped, because its counter may be
+     * reused.
+     */
     private long recorded()
     {
         final long recorded = counters.getCounterValue(recordingCounterId);
@@ -288,8 +289,7 @@ final class EventRecording implements RecordedChannel
     }
 
     /**
-     * A snapshot must not be newer than the recording, or the stream would have a gap after a restart. So this waits
-     * for the disk too.
+     * Also waits for the fsync. A snapshot ahead of the durable events would leave a gap in the stream after a restart.
      */
     @Override
     public void awaitRecorded(final long position)
@@ -303,7 +303,7 @@ final class EventRecording implements RecordedChannel
         }
     }
 
-    /** The archive writes down where the recording ends, so the events before should be on the disk by then. */
+    /** Waits briefly for the last events to be fsynced, because the archive then persists the stop position. */
     @Override
     public void close()
     {

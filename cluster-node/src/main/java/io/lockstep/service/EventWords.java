@@ -5,10 +5,10 @@ import io.lockstep.core.types.RequestId;
 import static org.agrona.UnsafeApi.putLong;
 
 /**
- * Joins neighbouring fields of an event into 64-bit words, because the chain hash reads such words right afterwards.
+ * Packs adjacent event fields into 64-bit words, because the chain hash reads those words right afterwards.
  * <p>
- * A processor can forward one written word to a read of the same word (store forwarding). It cannot do so for a word
- * that several smaller writes made up. The read then waits for the cache line, which for a new event comes from memory.
+ * Store forwarding lets the processor serve a load from a store of the same word, but not from several smaller stores.
+ * The load would then stall on a cache miss, because a new event's cache line comes from memory.
  */
 final class EventWords
 {

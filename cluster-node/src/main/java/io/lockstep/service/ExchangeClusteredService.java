@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * The service that Aeron Cluster calls for each entry of the log. An exception means a bug or a lost recording. It
- * stops the node, because Aeron would only log it and continue with a half-applied command.
+ * The replicated service: Aeron Cluster calls it for each entry of the Raft log. Any exception means a bug or a lost
+ * recording and stops the node, because Aeron would only log it and continue with a half-applied command.
  */
 public final class ExchangeClusteredService implements ClusteredService
 {
@@ -39,34 +39,26 @@ public final class ExchangeClusteredService implements ClusteredService
     private RecordedChannel recording;
     private Cluster cluster;
 
-    /**
-     * @param status that shows other threads the progress of the service.
-     */
+    /** @param status publishes the service's progress to other threads. */
     public ExchangeClusteredService(final NodeStatus status)
     {
         this(status, EventDisk.NONE);
     }
 
-    /**
-     * @param status that shows other threads the progress of the service.
-     * @param disk   that its events are forced to.
-     */
+    /** @param disk fsyncs the recorded events. */
     public ExchangeClusteredService(final NodeStatus status, final EventDisk disk)
     {
         this(status, UnaryOperator.identity(),
             (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, disk));
     }
 
-    /**
-     * @param status  that shows other threads the progress of the service.
-     * @param between lets tests put a listener between the core and the publishers of its events.
-     */
+    /** @param between lets tests insert a listener between the core and the event publishers. */
     public ExchangeClusteredService(final NodeStatus status, final UnaryOperator<ExchangeEvents> between)
     {
         this(status, between, (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, EventDisk.NONE));
     }
 
-    /** As above, with events that go elsewhere than into a recording of this node. */
+    /** @param recordings opens the event stream, which need not be a recording of this node. */
     ExchangeClusteredService(
         final NodeStatus status, final UnaryOperator<ExchangeEvents> between, final RecordedChannel.Source recordings)
     {
@@ -229,7 +221,7 @@ public final class ExchangeClusteredService implements ClusteredService
         }
         catch (final SnapshotFailure ex)
         {
-            // Aeron tells the consensus module that this node has no snapshot, and goes on.
+            // Aeron catches the exception, reports the failed snapshot to the consensus module, and continues.
             status.onSnapshotBrokenOff(snapshotPublication.sessionId());
             throw ex;
         }
@@ -269,11 +261,7 @@ public final class ExchangeClusteredService implements ClusteredService
             farewells.send(cluster, nowNs);
     }
 
-    /**
-     * Asked on the service's thread before it sleeps.
-     *
-     * @return whether events or replies wait for {@link #doBackgroundWork}.
-     */
+    /** Whether events or replies await {@link #doBackgroundWork}. Called on the service thread before it sleeps. */
     public boolean hasUnsentOutput()
     {
         return null != recording && recording.hasUnpublished() || egress.hasWaiting();
@@ -285,7 +273,7 @@ public final class ExchangeClusteredService implements ClusteredService
         CloseHelper.quietClose(recording);
     }
 
-    /** Where the service is, between two entries of the log. */
+    /** Returns the service's current position. Valid only between log entries. */
     LogMark mark()
     {
         return new LogMark(
@@ -293,7 +281,7 @@ public final class ExchangeClusteredService implements ClusteredService
             events.eventPosition(), events.chainHash());
     }
 
-    /** Schedules the next tick. The id is always the same, so a second call moves the timer and adds none. */
+    /** Schedules the next tick. The timer id is constant, so a second call reschedules the same timer. */
     private void armTick(final long timestamp)
     {
         while (!cluster.scheduleTimer(TICK_TIMER_ID, timestamp + TICK_INTERVAL_NS))
@@ -302,7 +290,7 @@ public final class ExchangeClusteredService implements ClusteredService
         }
     }
 
-    /** Once a tick, so that commands cost nothing. */
+    /** Updates the gauges once per tick, to keep that work off the command path. */
     private void count(final long timestamp)
     {
         final ServiceCounters counters = status.counters();

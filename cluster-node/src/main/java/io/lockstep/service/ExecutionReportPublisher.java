@@ -40,15 +40,15 @@ import java.util.List;
 /**
  * Turns events into execution reports and sends them.
  * <p>
- * The session that sent the command gets the reports of the command's order, with the command's correlation id. It also
- * gets those of other orders that it may trade for. Each of these reports is kept back until the next one or the end of
- * the command, because the last one has a flag.
+ * The command's sender gets the reports for the command's order, and for other orders that it may trade for, with the
+ * command's correlation id. Each such report is held back until the next one or the end of the command, because the
+ * last one is flagged.
  * <p>
- * All other trader sessions of an account get its reports without a correlation id, so that none misses an account
- * sequence number. The sender gets them the same way when a timer caused them or a result answers its command.
+ * The account's other trader sessions get the reports without a correlation id, so that none misses an account sequence
+ * number. So does the sender, if a timer caused the reports or a CommandResult answers its command.
  * <p>
- * An order may end FILLED while a part of its hold is left. Its report has the type EXPIRED and the status FILLED,
- * because there is no type "done".
+ * An order may close as FILLED with part of its hold unused. Its report has the execution type EXPIRED and the status
+ * FILLED, because there is no type for "done".
  */
 final class ExecutionReportPublisher implements ExchangeEvents
 {
@@ -98,7 +98,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         isSending = egress.isSending();
     }
 
-    /** Call this after the events that the time caused. Later reports answer the command, if its kind has reports. */
+    /** Call this after the events caused by advancing the time. Later reports are replies to the command. */
     void beginAnswer()
     {
         commandOrderId = NO_ORDER;
@@ -167,7 +167,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
     public void onOrderHoldRaised(
         final Order order, final int holdAsset, final long addedAmount, final BalanceLeg after)
     {
-        // The report of the trigger follows.
+        // No report here: the trigger's report follows.
     }
 
     @Override
@@ -184,14 +184,14 @@ final class ExecutionReportPublisher implements ExchangeEvents
     @Override
     public void onOrderFollowing(final Order order, final long priceTicks)
     {
-        // To its owner the order waits as before.
+        // No report: the owner still sees an untriggered stop.
     }
 
     @Override
     public void onOrderAccepted(
         final Order order, final long accountSeq, final int holdAsset, final BalanceLeg after)
     {
-        // A pending order may be accepted after it.
+        // Only the first accepted order is the command's own. It may activate a pending order.
         if (NO_ORDER == commandOrderId && isNewOrder(command.templateId))
         {
             commandOrderId = order.orderId();
@@ -362,7 +362,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
             order.clientOrderId());
     }
 
-    /** Keeps the report back for the sender of the command and sends it to the account's other trader sessions. */
+    /** Holds the report back for the command's sender, and sends it to the account's other trader sessions. */
     private void route(final Order order)
     {
         if (null != commander &&
@@ -389,8 +389,9 @@ final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     /**
-     * One user's order with very many fills must not cost a gateway the session that all its users share. The next
-     * report of the same order has the cumulative quantity, and the events have every fill.
+     * Whether to skip a report when a gateway's backlog is nearly full. One order with very many fills must not close
+     * the session that all its users share. The order's next report has the cumulative quantity, and the events have
+     * every fill.
      */
     private boolean isKeptBackDispensable(final Order next)
     {
@@ -400,7 +401,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
     @Override
     public void onGenesis(final long chainId)
     {
-        // A CommandResult answers the commands of this event and of those below.
+        // This event and those below have no execution report: a CommandResult answers their commands.
     }
 
     @Override

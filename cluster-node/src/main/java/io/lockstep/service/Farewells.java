@@ -20,15 +20,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells clients that the leader has closed their sessions, so that they open new ones at once. A leader that has just
- * started closes all sessions of before. Aeron Cluster 1.51 has no connection with them then, and says nothing. The
- * clients would wait for seconds until they miss the leader that they had.
+ * Notifies clients that a new leader has closed their sessions, so that they reconnect at once. A freshly started
+ * leader closes all earlier sessions, but Aeron Cluster 1.51 has no egress publication for them and sends no event. The
+ * clients would wait seconds for their leader timeout.
  * <p>
- * Whoever was told by Aeron, or has a new session, ignores it.
+ * A client that Aeron has notified, or that has a new session, ignores the event.
  */
 final class Farewells
 {
-    /** A client that cannot be reached by then is gone. */
+    /** A client that is unreachable for this long is given up. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final List<Farewell> waiting = new ArrayList<>();
@@ -39,7 +39,7 @@ final class Farewells
         termStartNs = timestampNs;
     }
 
-    /** Tells the session's client as soon as there is a connection. A session that times out later has no client. */
+    /** Queues the close event. Sessions that time out later in the term are skipped, because their clients are gone. */
     void onTimeout(
         final Cluster cluster, final ClientSession session, final long timestampNs, final long leadershipTermId)
     {
@@ -66,12 +66,12 @@ final class Farewells
         }
         catch (final AeronException ex)
         {
-            // The media driver takes no more requests now. The client finds out by itself, some seconds later.
+            // The media driver is back pressured. The client will detect the close by its own timeout.
             cluster.context().countedErrorHandler().onError(ex);
         }
     }
 
-    /** Sends what can be sent without waiting. Called between commands. Returns the number of clients that are done. */
+    /** Sends queued events without blocking. Called between commands. Returns the number sent or given up. */
     int send(final Cluster cluster, final long nowNs)
     {
         int done = 0;
@@ -117,7 +117,7 @@ final class Farewells
             }
             catch (final RegistrationException ex)
             {
-                // The client's channel cannot be used.
+                // The client's response channel is invalid, so give up.
                 return true;
             }
         }

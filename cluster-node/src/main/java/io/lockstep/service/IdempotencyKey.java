@@ -19,7 +19,7 @@ final class IdempotencyKey
     long low;
     long requestTimeNs;
     boolean isIdFreedByClose;
-    /** Of a RejectRequest. */
+    /** Set only for a RejectRequest. */
     RejectCode rejectCode;
 
     IdempotencyKey clear()
@@ -29,7 +29,7 @@ final class IdempotencyKey
         return this;
     }
 
-    /** Reads an IdempotentCommand, and moves the decoder on to the command in it. */
+    /** Reads an IdempotentCommand envelope and advances the decoder to the inner command. */
     RejectCode wrapEnvelope(final CommandDecoder decoder, final DirectBuffer buffer)
     {
         envelope.wrap(buffer, decoder.body(), decoder.blockLength(), decoder.version());

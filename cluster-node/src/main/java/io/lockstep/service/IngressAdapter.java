@@ -49,8 +49,8 @@ import io.lockstep.sbe.client.StateHashRequestDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes the messages of clients and passes them to the core. A malformed or unauthorised message is refused here. It
- * changes no state and emits no event. Allocates nothing for orders and money.
+ * Decodes client messages and passes them to the core. A malformed or unauthorised message is rejected here, without a
+ * state change or an event. Allocates nothing for order and money commands.
  */
 final class IngressAdapter
 {
@@ -133,7 +133,7 @@ final class IngressAdapter
         endCommand();
     }
 
-    /** Opens the envelopes, and checks the feature level and the sender's rights for the command in them. */
+    /** Unwraps any envelopes, then checks the feature level and the sender's rights for the inner command. */
     private RejectCode admit(final RejectCode decoded, final DirectBuffer buffer)
     {
         final Principal principal = command.session.principal();
@@ -168,14 +168,14 @@ final class IngressAdapter
         return RejectCode.NONE;
     }
 
-    /** Nodes of an older release answer a later command the same way, and change nothing either. */
+    /** Rejects a command above the cluster's feature level as unknown, exactly as a node of an older release does. */
     private RejectCode checkLevel(final RejectCode decoded)
     {
         return RejectCode.NONE == decoded && decoder.kind().featureLevel > core.featureLevel() ?
             RejectCode.UNKNOWN_MESSAGE : decoded;
     }
 
-    /** Genesis is the first event even if it is attributed: before it the feature level is 0. */
+    /** Genesis is always the first event: attribution needs a feature level that only genesis can set. */
     private void apply(final DirectBuffer buffer)
     {
         if (isAttributed)
@@ -188,7 +188,7 @@ final class IngressAdapter
         deduplicator.remember();
     }
 
-    /** Applies the time. The events that it causes come first in the command's group and answer no client. */
+    /** Advances the core's time. The resulting events precede the command's own and are not replies to it. */
     private void advanceTime(final long timestampNs)
     {
         final long nowNs = core.timeAt(timestampNs);
@@ -204,7 +204,7 @@ final class IngressAdapter
         reports.endCommand();
     }
 
-    /** Answers with a refusal. A settlement acknowledgement never gets an answer, not even this one. */
+    /** Sends a reject, except for a settlement acknowledgement, which never gets a reply. */
     private void refuse(final RejectCode code)
     {
         if (SettlementAckDecoder.TEMPLATE_ID != decoder.templateId())
@@ -213,7 +213,7 @@ final class IngressAdapter
         }
     }
 
-    /** Applies the time when no message arrives. */
+    /** Advances the core's time on a timer tick. */
     void onTimer(final long logPosition, final long timestampNs)
     {
         beginWithoutMessage(logPosition);
@@ -353,7 +353,7 @@ final class IngressAdapter
         }
     }
 
-    /** The core refuses a negative level. */
+    /** Maps an unknown level to -1, which the core rejects. */
     private static int knownLevel(final int featureLevel)
     {
         return FeatureLevel.isKnown(featureLevel) ? featureLevel : -1;
@@ -365,7 +365,7 @@ final class IngressAdapter
         replies.result(outcome, decoder.accountId(), Quantities.NULL_VALUE, null, core.nowNs());
     }
 
-    /** Commands that have the exchange watch over orders. */
+    /** Dispatches order lists, trailing stops and the dead man's switch. */
     private void dispatchConditional(final DirectBuffer buffer, final int body)
     {
         switch (decoder.templateId())
@@ -398,7 +398,7 @@ final class IngressAdapter
         answerOrder(core.placeOrder(place), place.accountId, Quantities.NULL_VALUE, place.clientOrderId);
     }
 
-    /** Answers a refused or repeated command. Execution reports answer an accepted one. */
+    /** Replies to a rejected or duplicate command. An accepted command is answered by execution reports. */
     private void answerOrder(
         final CommandOutcome outcome, final long accountId, final long orderId, final RequestId requestId)
     {
@@ -556,7 +556,7 @@ final class IngressAdapter
             setOrderRates.accountId(), setOrderRates.ordersPer10Seconds(), setOrderRates.ordersPerDay()));
     }
 
-    /** Translates the null value of the wire to the core's 0 for all instruments. A 0 on the wire is an unknown id. */
+    /** Maps the wire's null value to 0, the core's value for all instruments. A 0 on the wire becomes an unknown id. */
     private static int instrumentIdOrAll(final int instrumentId)
     {
         return SetFeesDecoder.instrumentIdNullValue() == instrumentId ? ALL_INSTRUMENTS :

@@ -22,11 +22,11 @@ import org.agrona.DirectBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Announces the next commands of the log to the core, so that it can prefetch for them. On a busy node, or on one that
- * catches up, they are already in memory behind the current message.
+ * Peeks at the next commands in the log buffer, so that the core can prefetch their data. On a busy or catching-up node
+ * they already follow the current message in memory.
  * <p>
- * These commands may be uncommitted, half written or left from an older term. They are only used for
- * {@link Lookahead}, so no state and no event depends on them. Nothing outside of the buffer is read.
+ * These commands may be uncommitted, partly written or left over from an older term. They only feed {@link Lookahead},
+ * so no state or event depends on them. All reads stay within the buffer.
  */
 final class LogLookahead
 {
@@ -42,34 +42,28 @@ final class LogLookahead
         this.lookahead = lookahead;
     }
 
-    /**
-     * Call this before a message is applied.
-     *
-     * @param buffer with the message.
-     * @param header of its frame.
-     */
+    /** Call this before applying a message. */
     void onMessage(final DirectBuffer buffer, final Header header)
     {
         final long position = header.position();
-        // A message of several frames was assembled in another buffer, where no further commands follow.
+        // A fragmented message is reassembled in another buffer, where no further commands follow.
         if (position > shownPosition && header.buffer() == buffer && lookahead.isWorthwhile())
         {
             shownPosition = position + show(buffer, header.offset());
         }
     }
 
-    /** Position of the log up to which commands were announced. */
+    /** The log position up to which commands have been prefetched. */
     long shownPosition()
     {
         return shownPosition;
     }
 
     /**
-     * Announce the command of a frame and those after it. Without a second frame this does nothing.
+     * Prefetches for the command at this offset and those after it. Does nothing if no second frame follows.
      *
-     * @param buffer term of the log.
-     * @param offset of the first frame.
-     * @return length of the announced frames after the first.
+     * @param buffer a term buffer of the log.
+     * @return the length in bytes of the prefetched frames after the first.
      */
     int show(final DirectBuffer buffer, final int offset)
     {
@@ -110,7 +104,7 @@ final class LogLookahead
         return length < DataHeaderFlyweight.HEADER_LENGTH || length > room ? 0 : length;
     }
 
-    /** Whether a frame has a valid command of a client. */
+    /** Whether the frame holds a valid client command. */
     private boolean isCommand(final DirectBuffer buffer, final int offset, final int frameLength)
     {
         return frameLength >= MESSAGE_OFFSET && SessionMessageHeaderDecoder.TEMPLATE_ID == buffer.getShort(

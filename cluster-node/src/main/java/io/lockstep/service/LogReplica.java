@@ -29,11 +29,11 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * A second copy of the service, beside the one that trades. It starts from an older snapshot, applies the recorded log
- * up to a mark, and writes there the snapshot that Aeron Cluster would have had the service and the consensus module
- * take. Events are computed but not written; the last one's hash must be that of the mark.
+ * An offline replica of the service, used for background snapshots. It loads the previous snapshot, applies the
+ * recorded log up to a mark, and writes the service and consensus module snapshots that Aeron Cluster would have taken
+ * there. Events are computed but not written; the last one's hash must match the mark.
  * <p>
- * Call {@link #loadConsensus}, {@link #start}, {@link #apply}, and then those that write. Single-threaded.
+ * Call {@link #loadConsensus}, {@link #start}, {@link #apply} and the write methods, in that order. Single-threaded.
  */
 public final class LogReplica
 {
@@ -52,9 +52,8 @@ public final class LogReplica
     private int appVersion;
 
     /**
-     * @param mark         at which the snapshot is wanted.
-     * @param idleStrategy for waiting.
-     * @param errorHandler that is told why a replay fails.
+     * @param mark the point in the log at which to take the snapshot.
+     * @param errorHandler receives the cause of a failed replay.
      */
     public LogReplica(final LogMark mark, final IdleStrategy idleStrategy, final ErrorHandler errorHandler)
     {
@@ -65,21 +64,13 @@ public final class LogReplica
             new NodeStatus(), UnaryOperator.identity(), (ignored, eventPosition) -> new ReplayedEvents(mark));
     }
 
-    /**
-     * Load the state of the consensus module.
-     *
-     * @param image of its older snapshot.
-     */
+    /** Loads the consensus module's previous snapshot. */
     public void loadConsensus(final Image image)
     {
         load(image, (buffer, offset) -> consensus.onRecord(messageHeader, buffer, offset));
     }
 
-    /**
-     * Start the service.
-     *
-     * @param image of its older snapshot, null to begin with the first entry of the log.
-     */
+    /** Starts the service from its previous snapshot, or from the start of the log if the image is null. */
     public void start(final Image image)
     {
         if (null != image)
@@ -89,13 +80,12 @@ public final class LogReplica
         service.onStart(cluster, image);
     }
 
-    /** What is done with a record. */
     private interface RecordHandler
     {
         void onRecord(DirectBuffer buffer, int offset);
     }
 
-    /** Read Aeron's part of a snapshot, and nothing after it. */
+    /** Reads Aeron's own records of a snapshot, up to their end marker. */
     private void load(final Image image, final RecordHandler handler)
     {
         final boolean[] hasEnded = {false};
@@ -137,11 +127,7 @@ public final class LogReplica
         }
     }
 
-    /**
-     * Apply the log up to the mark.
-     *
-     * @param image of the log, from the place of the older snapshot on.
-     */
+    /** Applies the log up to the mark. The image must start at the previous snapshot's log position. */
     public void apply(final Image image)
     {
         while (image.position() < mark.logPosition())
@@ -240,22 +226,17 @@ public final class LogReplica
             event.leaderMemberId(), event.logSessionId(), TimeUnit.NANOSECONDS, event.appVersion());
     }
 
-    /**
-     * Write the snapshot of the consensus module.
-     *
-     * @param publication that is recorded.
-     */
+    /** Writes the consensus module's snapshot to a recorded publication. */
     public void writeConsensus(final ExclusivePublication publication)
     {
         new ClusterSnapshotTaker(publication, idleStrategy, mark, appVersion).take(consensus);
     }
 
     /**
-     * Write the snapshot of the service.
+     * Writes the service's snapshot to a recorded publication.
      *
-     * @param publication that is recorded.
-     * @param pace        called after each record, with the position of the publication; it may wait.
-     * @param folder      on the disk that it is recorded on.
+     * @param pace called for each record with the publication's position; it may block to throttle the write.
+     * @param folder a directory on the recording's disk, for free-space checks.
      */
     public void writeService(final ExclusivePublication publication, final LongConsumer pace, final File folder)
     {

@@ -3,8 +3,8 @@ package io.lockstep.service;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The progress of this node's service. The service thread writes it and any thread may read it. Two values that are
- * read one after the other may belong to different commands.
+ * Publishes the progress of this node's service. The service thread writes it and any thread may read it. Two
+ * consecutive reads may reflect different commands.
  */
 public final class NodeStatus
 {
@@ -33,10 +33,9 @@ public final class NodeStatus
     private volatile Integer brokenOffSnapshot;
 
     /**
-     * Who leads since the last leadership term that the service has come to.
+     * The leader of the latest leadership term that the service has applied.
      *
-     * @param memberId     of the node.
-     * @param logSessionId of the stream in which it sends the log.
+     * @param logSessionId the session id of the leader's log publication.
      */
     public record Leader(int memberId, int logSessionId)
     {
@@ -70,14 +69,10 @@ public final class NodeStatus
         storedEventPosition.lazySet(eventPosition);
     }
 
-    /**
-     * The node has another snapshot. Any thread may call this.
-     *
-     * @param eventPosition of the event stream that belongs to it.
-     */
+    /** Records a new snapshot, taken at the given event stream position. Thread-safe. */
     public void onSnapshot(final long eventPosition)
     {
-        // One that was made in the background may be older than the last that the service took.
+        // A background snapshot may be older than the last one that the service took.
         final long newest = newestSnapshotEventPosition.getAndAccumulate(eventPosition, Math::max);
         olderSnapshotEventPosition.accumulateAndGet(Math.min(newest, eventPosition), Math::max);
     }
@@ -92,9 +87,7 @@ public final class NodeStatus
         leader = new Leader(memberId, logSessionId);
     }
 
-    /**
-     * @return who leads; null before the first term.
-     */
+    /** The current leader; null before the first leadership term. */
     public Leader leader()
     {
         return leader;
@@ -107,9 +100,7 @@ public final class NodeStatus
         this.stateHashCount.lazySet(stateHashCount.get() + 1);
     }
 
-    /**
-     * Have the service say where it is when the next tick of the log comes, ten times a second. Any thread.
-     */
+    /** Asks the service to publish a {@link LogMark} at its next tick, within about 100 ms. Thread-safe. */
     public void requestMark()
     {
         mark = null;
@@ -127,9 +118,7 @@ public final class NodeStatus
         this.mark = mark;
     }
 
-    /**
-     * @return what was last asked for; null until the service has answered.
-     */
+    /** The requested mark; null until the service has published it. */
     public LogMark mark()
     {
         return mark;
@@ -140,17 +129,13 @@ public final class NodeStatus
         droppedReplyCount.lazySet(droppedReplyCount.get() + 1);
     }
 
-    /**
-     * Count an error. Any thread may call this.
-     */
+    /** Counts an error. Thread-safe. */
     public void onError()
     {
         errorCount.incrementAndGet();
     }
 
-    /**
-     * Count a snapshot that could not be written. Any thread may call this.
-     */
+    /** Counts a failed snapshot. Thread-safe. */
     public void onSnapshotFailed()
     {
         failedSnapshotCount.incrementAndGet();
@@ -161,162 +146,121 @@ public final class NodeStatus
         brokenOffSnapshot = sessionId;
     }
 
-    /**
-     * @return session id of a snapshot of which a part was recorded; null when there is none.
-     */
+    /** The session id of an aborted, partly recorded snapshot; null if there is none. */
     public Integer brokenOffSnapshot()
     {
         return brokenOffSnapshot;
     }
 
-    /**
-     * Nothing is left of the snapshot that was broken off.
-     */
+    /** Called once the aborted snapshot's recording is deleted. */
     public void onBrokenOffSnapshotDeleted()
     {
         brokenOffSnapshot = null;
     }
 
-    /**
-     * @return number of snapshots that could not be written.
-     */
     public long failedSnapshotCount()
     {
         return failedSnapshotCount.get();
     }
 
-    /**
-     * Count a place at which another node has a different event. One thread may call this.
-     */
+    /** Counts a chain hash that differs from a peer's. Only one thread may call this. */
     public void onDifference()
     {
         differenceCount.lazySet(differenceCount.get() + 1);
     }
 
-    /**
-     * @return hashes of the event chain, to compare nodes by.
-     */
     public ChainMarks chainMarks()
     {
         return chainMarks;
     }
 
-    /**
-     * @return what the service has counted.
-     */
     public ServiceCounters counters()
     {
         return counters;
     }
 
-    /**
-     * @return whether state was recovered and the event stream is being recorded.
-     */
+    /** Whether the state is recovered and the event stream is being recorded. */
     public boolean isStarted()
     {
         return isStarted;
     }
 
-    /**
-     * @return level of the commands that the cluster takes.
-     */
+    /** The cluster's feature level, which determines the commands that it accepts. */
     public long featureLevel()
     {
         return featureLevel.get();
     }
 
-    /**
-     * @return sequence number of the last event.
-     */
+    /** The sequence number of the last event. */
     public long eventSeq()
     {
         return eventSeq.get();
     }
 
-    /**
-     * @return position of the event stream after the last event.
-     */
+    /** The event stream's position after the last event. */
     public long eventPosition()
     {
         return eventPosition.get();
     }
 
-    /**
-     * @return chain hash of the last event, unsigned.
-     */
+    /** The chain hash of the last event, unsigned. */
     public long chainHash()
     {
         return chainHash.get();
     }
 
     /**
-     * @return position of the event stream below which nobody needs events: all sinks of the bridge have stored them,
-     *         and they are older than the two newest snapshots. 0 until there are as many.
+     * The stream position below which events may be purged: all sinks of the bridge have stored them, and they precede
+     * the two newest snapshots. It is 0 until there are two snapshots.
      */
     public long unneededEventPosition()
     {
         return Math.min(storedEventPosition.get(), olderSnapshotEventPosition.get());
     }
 
-    /**
-     * @return position of the log after the last applied entry.
-     */
+    /** The log position after the last applied entry. */
     public long logPosition()
     {
         return logPosition.get();
     }
 
-    /**
-     * @return leadership term of the last applied entry; -1 before the first.
-     */
+    /** The leadership term of the last applied entry; -1 before the first. */
     public long leadershipTermId()
     {
         return leadershipTermId.get();
     }
 
-    /**
-     * @return the last state hash, unsigned.
-     */
+    /** The last state hash, unsigned. */
     public long stateHash()
     {
         return stateHash.get();
     }
 
-    /**
-     * @return position of the log that the last state hash belongs to.
-     */
+    /** The log position at which the last state hash was taken. */
     public long stateHashLogPosition()
     {
         return stateHashLogPosition.get();
     }
 
-    /**
-     * @return number of state hashes since the start of this process, replayed ones included.
-     */
+    /** The number of state hashes since this process started, including replayed ones. */
     public long stateHashCount()
     {
         return stateHashCount.get();
     }
 
-    /**
-     * @return number of replies that were dropped because their sessions did not take them.
-     */
+    /** The number of replies dropped because their session was closing or its backlog was full. */
     public long droppedReplyCount()
     {
         return droppedReplyCount.get();
     }
 
-    /**
-     * @return number of errors on all threads of the node.
-     */
+    /** The number of errors on all threads of the node. */
     public long errorCount()
     {
         return errorCount.get();
     }
 
-    /**
-     * @return how often another node was seen with a different event at the same place.
-     */
+    /** How often a peer's chain hash has differed from this node's. */
     public long differenceCount()
     {
         return differenceCount.get();

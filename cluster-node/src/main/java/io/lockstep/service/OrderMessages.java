@@ -32,8 +32,8 @@ import org.agrona.DirectBuffer;
 import java.util.Arrays;
 
 /**
- * Decodes messages about orders into commands of the core. {@link CommandDecoder} must have accepted the message. A
- * returned command is valid until the next call of the same method. Allocates nothing.
+ * Decodes order messages into the core's commands. {@link CommandDecoder} must have validated the message. A returned
+ * command is valid until the next call of the same method. Allocates nothing.
  */
 final class OrderMessages
 {
@@ -55,7 +55,7 @@ final class OrderMessages
     private final PlaceTrailingStop placeTrailingStop = new PlaceTrailingStop();
     private final ListReference cancelList = new ListReference();
 
-    /** Sets the rule for the client order ids of the next commands. */
+    /** Sets whether the following commands may reuse the client order id of a closed order. */
     void isIdFreedByClose(final boolean isFreed)
     {
         place.isIdFreedByClose = isFreed;
@@ -168,7 +168,7 @@ final class OrderMessages
         newOrderList.wrap(buffer, body, header.blockLength(), header.version());
         placeList.accountId = newOrderList.accountId();
         placeList.instrumentId = newOrderList.instrumentId();
-        // The release that added this message knew no other type, and both must answer the same.
+        // The release that added this message knew only OCO, and nodes of both releases must reply identically.
         placeList.contingencyType =
             ContingencyType.OCO.code() == newOrderList.contingencyTypeRaw() ? ContingencyType.OCO : null;
         AsciiFields.get(buffer, body + NewOrderListDecoder.clientListIdEncodingOffset(), placeList.clientListId);
@@ -196,7 +196,7 @@ final class OrderMessages
         return placeList;
     }
 
-    /** A message has these once for all orders. */
+    /** Copies the list-level fields into each order of the list. */
     private void share(final long requestTimeNs, final int selfTradePrevention)
     {
         for (final PlaceOrder order : placeList.orders)

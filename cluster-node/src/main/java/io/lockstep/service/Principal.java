@@ -16,7 +16,7 @@ public final class Principal
     /** A principal without any rights. */
     public static final Principal NOBODY = new Principal("", 0, new long[0]);
 
-    /** Bounds the work at the end of a session, for which all other sessions must wait. */
+    /** Bounds the work of cancel-on-disconnect, which blocks all other sessions. */
     private static final int MAX_ACCOUNTS_TO_CANCEL = 1_000;
 
     private final String id;
@@ -31,10 +31,8 @@ public final class Principal
     }
 
     /**
-     * Decode a principal from the log. This never throws, because an exception would stop every node.
-     *
-     * @param encodedPrincipal as {@link #encode} returns it.
-     * @return the principal, or {@link #NOBODY} for bytes that cannot be read.
+     * Decodes the output of {@link #encode} from the log. Invalid bytes yield {@link #NOBODY}, because an exception
+     * would stop every node.
      */
     public static Principal decode(final byte[] encodedPrincipal)
     {
@@ -54,11 +52,10 @@ public final class Principal
     }
 
     /**
-     * @param id       1 to 64 printable ASCII characters, no blank, colon or semicolon.
-     * @param roles    comma list of {@link Role} names, at least one.
-     * @param accounts comma list of account ids and ranges {@code first-last} for a trader, otherwise empty.
-     * @return the principal.
-     * @throws IllegalArgumentException with the broken rule.
+     * @param id 1 to 64 printable ASCII characters, without space, colon or semicolon.
+     * @param roles comma-separated {@link Role} names, at least one.
+     * @param accounts comma-separated account ids and {@code first-last} ranges for a trader, otherwise empty.
+     * @throws IllegalArgumentException if an argument is invalid.
      */
     public static Principal of(final String id, final String roles, final String accounts)
     {
@@ -107,9 +104,7 @@ public final class Principal
         return left >= 0;
     }
 
-    /**
-     * @return {@code <id>;<ROLE,ROLE>;<accounts>} in ASCII.
-     */
+    /** Returns {@code <id>;<ROLE,ROLE>;<accounts>} in ASCII. */
     public byte[] encode()
     {
         final StringBuilder text = new StringBuilder(id).append(';');
@@ -142,17 +137,12 @@ public final class Principal
         text.append(value);
     }
 
-    /**
-     * @return id of the principal.
-     */
     public String id()
     {
         return id;
     }
 
-    /**
-     * @return highest of its account ids; 0 for none.
-     */
+    /** The principal's highest account id; 0 if it has no accounts. */
     public long highestAccountId()
     {
         long highest = 0;
@@ -163,29 +153,18 @@ public final class Principal
         return highest;
     }
 
-    /**
-     * @param role to look for.
-     * @return whether the principal has the role.
-     */
     public boolean has(final Role role)
     {
         return 0 != (roles & role.bit);
     }
 
-    /**
-     * @param roleBits set of {@link Role#bit}.
-     * @return whether the principal has one of them.
-     */
+    /** Whether the principal has any role in this mask of {@link Role#bit} values. */
     public boolean hasAny(final int roleBits)
     {
         return 0 != (roles & roleBits);
     }
 
-    /**
-     * Visit every account id, in the order of the list that was given to {@link #of}.
-     *
-     * @param target receiver of the ids.
-     */
+    /** Visits every account id, in the order given to {@link #of}. */
     void forEachAccount(final LongConsumer target)
     {
         for (int i = 0; i < accountRanges.length; i += 2)
@@ -199,10 +178,7 @@ public final class Principal
         }
     }
 
-    /**
-     * @param accountId any value.
-     * @return whether the principal may trade for the account as its owner.
-     */
+    /** Whether the principal is a trader that owns this account. Any account id may be passed. */
     public boolean tradesFor(final long accountId)
     {
         if (has(Role.TRADER))

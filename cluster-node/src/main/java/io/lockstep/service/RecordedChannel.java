@@ -2,44 +2,38 @@ package io.lockstep.service;
 
 import io.aeron.cluster.service.Cluster;
 
-/**
- * An event stream that is recorded, and may have been before.
- */
+/** An event stream that is recorded, possibly continuing an earlier recording. */
 interface RecordedChannel extends EventChannel, AutoCloseable
 {
     /** Opens the stream that the service writes to. */
     @FunctionalInterface
     interface Source
     {
-        /**
-         * @param cluster       that the service runs in.
-         * @param eventPosition position of the stream that belongs to the state.
-         * @return the stream, ready for events.
-         */
+        /** @param eventPosition the stream position of the restored state. */
         RecordedChannel open(Cluster cluster, long eventPosition);
     }
 
-    /** The end of what was recorded before this start. */
+    /** The end of the recording as it was at start-up. */
     RecordedTail tail();
 
     /**
-     * Publish events that were gathered. The service calls this between the entries of the log.
+     * Publishes batched events. The service calls this between log entries.
      *
-     * @param nowNs by a clock that only goes forward.
-     * @return 0 when there was nothing to do.
+     * @param nowNs monotonic time.
+     * @return 0 if there was no work.
      */
     default int publish(final long nowNs)
     {
         return 0;
     }
 
-    /** Whether {@link #publish} has held events back. */
+    /** Whether batched events still await {@link #publish}. */
     default boolean hasUnpublished()
     {
         return false;
     }
 
-    /** Wait until the stream is recorded up to a position. */
+    /** Blocks until the stream is recorded up to this position. */
     void awaitRecorded(long position);
 
     @Override

@@ -45,7 +45,7 @@ final class RecordedTailReader implements FragmentHandler
         this.idleStrategy = idleStrategy;
     }
 
-    /** Reads the tail of a recording. Padding that replaced an uncommitted event is cut off first. */
+    /** Reads the tail of a recording, and truncates padding that replaced an uncommitted event. */
     RecordedTail read(final RecordingDescriptor recording)
     {
         final long stopPosition = recording.stopPosition();
@@ -109,7 +109,9 @@ final class RecordedTailReader implements FragmentHandler
         chainHash = buffer.getLong(offset + length - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Cuts the recording after its last event. The archive refuses this until all replays of the recording end. */
+    /**
+     * Truncates the recording after its last event. Retries, because the archive rejects this while a replay is active.
+     */
     private void truncate(final long recordingId)
     {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;

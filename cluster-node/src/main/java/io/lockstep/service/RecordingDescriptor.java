@@ -9,13 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A recording of the event stream in this node's archive.
- *
- * @param recordingId   id in the archive.
- * @param startPosition first position.
- * @param stopPosition  last position.
- */
+/** The id and position range of an event recording in this node's archive. */
 record RecordingDescriptor(long recordingId, long startPosition, long stopPosition)
 {
     private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -25,7 +19,7 @@ record RecordingDescriptor(long recordingId, long startPosition, long stopPositi
         return startPosition <= position && position <= stopPosition;
     }
 
-    /** The newest recording that covers a position, or null. A recording that is still active is stopped. */
+    /** Returns the newest recording that covers a position, or null. Stops a recording that is still active. */
     static RecordingDescriptor findCovering(
         final AeronArchive archive, final IdleStrategy idleStrategy, final long position)
     {

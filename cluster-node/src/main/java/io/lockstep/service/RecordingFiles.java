@@ -11,22 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The files of a recording.
+ * Locates and fsyncs the segment files of an archive recording.
  *
- * @param archiveDir    that they are in.
- * @param recordingId   id in the archive.
- * @param startPosition first position of the recording.
- * @param fileLength    of each file in bytes.
- * @param termLength    of the recorded stream in bytes.
+ * @param fileLength the segment length in bytes.
+ * @param termLength the recorded stream's term length in bytes.
  */
 public record RecordingFiles(Path archiveDir, long recordingId, long startPosition, int fileLength, int termLength)
 {
-    /**
-     * @param archive     that has the recording.
-     * @param recordingId id in the archive.
-     * @param archiveDir  of that archive.
-     * @return the files of the recording.
-     */
     public static RecordingFiles of(final AeronArchive archive, final long recordingId, final Path archiveDir)
     {
         final RecordingFiles[] found = new RecordingFiles[1];
@@ -38,27 +29,19 @@ public record RecordingFiles(Path archiveDir, long recordingId, long startPositi
         return found[0];
     }
 
-    /**
-     * @param position of the stream.
-     * @return where the file with this position ends.
-     */
+    /** The end position of the segment that contains this position. */
     long endOfFile(final long position)
     {
         return beginOfFile(position) + fileLength;
     }
 
-    /**
-     * @param position of the stream.
-     * @return where the file with this position begins.
-     */
+    /** The base position of the segment that contains this position. */
     public long beginOfFile(final long position)
     {
         return AeronArchive.segmentFileBasePosition(startPosition, position, termLength, fileLength);
     }
 
-    /**
-     * @return where the last file begins, if there is any.
-     */
+    /** The base position of the last segment on disk, or of the first if none exists. */
     public long beginOfLastFile()
     {
         long begin = beginOfFile(startPosition);
@@ -70,10 +53,9 @@ public record RecordingFiles(Path archiveDir, long recordingId, long startPositi
     }
 
     /**
-     * Force what the files have from a position on.
+     * Fsyncs the segment that contains this position, and all later ones.
      *
-     * @param position of the stream.
-     * @throws UncheckedIOException when the disk does not take it.
+     * @throws UncheckedIOException if an fsync fails.
      */
     public void forceFrom(final long position)
     {
@@ -93,10 +75,7 @@ public record RecordingFiles(Path archiveDir, long recordingId, long startPositi
         }
     }
 
-    /**
-     * @param begin of the file.
-     * @return the file, which may not exist.
-     */
+    /** The path of the segment with this base position. The file may not exist. */
     public Path file(final long begin)
     {
         return archiveDir.resolve(recordingId + "-" + begin + ".rec");
@@ -110,7 +89,7 @@ public record RecordingFiles(Path archiveDir, long recordingId, long startPositi
         }
     }
 
-    /** A new file is in its folder only when that is forced too. */
+    /** A new file is durable only once its directory is fsynced too. */
     private static void forceFolder(final Path folder) throws IOException
     {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ))

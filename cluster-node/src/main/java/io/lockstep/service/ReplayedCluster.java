@@ -21,9 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * The cluster as a service sees it that applies a recorded log and takes part in nothing. Single-threaded.
- */
+/** A stub of Aeron's {@link Cluster} for a service that replays a recorded log offline. Single-threaded. */
 final class ReplayedCluster implements Cluster
 {
     private final TreeMap<Long, ClientSession> sessions = new TreeMap<>();
@@ -34,9 +32,8 @@ final class ReplayedCluster implements Cluster
     private long timeNs;
 
     /**
-     * @param consensus    that is told of timers.
-     * @param idleStrategy for waiting.
-     * @param errorHandler that is told why the service stops.
+     * @param consensus receives the service's timers.
+     * @param errorHandler receives the error that stops the service.
      */
     ReplayedCluster(final ConsensusState consensus, final IdleStrategy idleStrategy, final ErrorHandler errorHandler)
     {
@@ -58,7 +55,7 @@ final class ReplayedCluster implements Cluster
         sessions.put(session.id(), session);
     }
 
-    /** Returns the session, null when it is unknown. */
+    /** Removes and returns the session; null if it is unknown. */
     ClientSession close(final long clusterSessionId)
     {
         return sessions.remove(clusterSessionId);

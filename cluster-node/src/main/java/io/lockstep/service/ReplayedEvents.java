@@ -3,10 +3,8 @@ package io.lockstep.service;
 import io.lockstep.core.types.InvariantViolation;
 
 /**
- * The events of a replay that ends at a mark. All of them were recorded, so none is written, and the publisher compares
- * the last one's hash with the mark.
- *
- * @param mark at which the replay ends.
+ * The event stream of an offline replay that ends at a mark. The node has already recorded these events, so none is
+ * written. The publisher only compares the last event's hash with the mark.
  */
 record ReplayedEvents(LogMark mark) implements RecordedChannel
 {
@@ -32,7 +30,7 @@ record ReplayedEvents(LogMark mark) implements RecordedChannel
     @Override
     public void awaitRecorded(final long position)
     {
-        // All of it is recorded.
+        // The node has already recorded all events.
     }
 
     @Override

@@ -5,21 +5,14 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.logbuffer.BufferClaim;
 import org.agrona.DirectBuffer;
 
-/**
- * A client session as the log tells of it. Nobody listens at its other end.
- *
- * @param id               of the session.
- * @param responseStreamId as the client asked.
- * @param responseChannel  as the client asked.
- * @param encodedPrincipal who it is.
- */
+/** A client session reconstructed from the log during an offline replay. It discards all replies. */
 record ReplayedSession(long id, int responseStreamId, String responseChannel, byte[] encodedPrincipal)
     implements ClientSession
 {
     @Override
     public void close()
     {
-        // If the service closed it, the log says so.
+        // The log already contains any resulting close event.
     }
 
     @Override

@@ -27,12 +27,12 @@ import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Sends the answers that do not come from events: results, order status, balances and state hashes. Followers send
+ * Sends the replies that are not derived from events: results, order status, balances and state hashes. Followers send
  * nothing.
  */
 final class ResultPublisher
 {
-    /** Most balances that fit in a datagram of the usual MTU, with all headers. */
+    /** The most balances that fit in one datagram of the default MTU, including all headers. */
     private static final int MAX_BALANCES_PER_REPORT = 40;
     private static final int STATUS_REPORT_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.BLOCK_LENGTH;
@@ -57,7 +57,7 @@ final class ResultPublisher
         this.egress = egress;
     }
 
-    /** Answers a command that was refused before it reached the core. */
+    /** Rejects a command that has not reached the core. */
     void refuse(final RejectCode code, final long accountId, final long clusterTimeNs)
     {
         eventPublisher.countRefusal(code);
@@ -68,7 +68,7 @@ final class ResultPublisher
         }
     }
 
-    /** Answers with an outcome, which becomes the command's verdict. */
+    /** Replies with the core's outcome, and stores it as the command's verdict. */
     void result(
         final CommandOutcome outcome,
         final long accountId,
@@ -84,7 +84,7 @@ final class ResultPublisher
         }
     }
 
-    /** Answers with the outcome of a money command. The status is that of a held withdrawal, or NULL_VAL. */
+    /** Replies with the outcome of a money command. The status is that of a held withdrawal, or NULL_VAL. */
     void moneyResult(
         final CommandOutcome outcome,
         final long accountId,
@@ -115,7 +115,7 @@ final class ResultPublisher
         return verdict;
     }
 
-    /** Answers a command that repeats an earlier one with the present state of its orders. */
+    /** Replies to a duplicate command with the current state of its orders. */
     void duplicateOrders(final CommandOutcome outcome, final ExchangeStateMachine core)
     {
         final Verdict verdict = command.verdict;
@@ -128,7 +128,7 @@ final class ResultPublisher
         }
     }
 
-    /** Says that the command is a copy. Its answer must follow. */
+    /** Sends a CopyReport, which marks the command as a duplicate. The actual reply must follow. */
     void copy(final Verdict first)
     {
         if (egress.isSending())
@@ -143,7 +143,7 @@ final class ResultPublisher
         }
     }
 
-    /** Answers a copy with the result of the first. */
+    /** Replies to a duplicate with the original command's result. */
     void firstResult(final Verdict first, final boolean isMoney, final long accountId, final RequestId requestId)
     {
         if (egress.isSending())

@@ -1,19 +1,17 @@
 package io.lockstep.service;
 
-/**
- * What a principal may do. A principal may have several roles.
- */
+/** A set of permissions. A principal may have several roles. */
 public enum Role
 {
     /** Orders and queries for its own accounts. */
     TRADER,
-    /** Orders and queries for any account: it authenticates the owners itself. It also reads the recorded events. */
+    /** Orders and queries for any account, because the gateway authenticates users itself. May also replay events. */
     GATEWAY,
-    /** Money in and out, new accounts, balance queries. */
+    /** Deposits, withdrawals, transfers, new accounts and balance queries. */
     CASHIER,
     /** Genesis, reference data, accounts, state hash, snapshots. */
     ADMIN,
-    /** Reads recorded events and acknowledges those that are settled. */
+    /** Replays events and acknowledges those that are stored. */
     BRIDGE,
     /** A node of the cluster. It uses its own archive and those of its peers. */
     NODE,

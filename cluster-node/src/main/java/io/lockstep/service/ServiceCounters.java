@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * What this node's service has done since the process started. The service thread alone writes, with plain stores; any
- * thread may read.
+ * Counters and gauges of this node's service since the process started. Only the service thread writes; any thread may
+ * read.
  * <p>
- * A command whose events were recorded before the start is not counted again when the log is replayed.
+ * Log replay does not count a command again if its events were recorded before the restart.
  */
 public final class ServiceCounters
 {
-    /** What grows towards a limit. */
+    /** A collection whose size is limited and reported as a gauge. */
     public enum Stock
     {
         /** Open orders over all books. */
@@ -25,11 +25,11 @@ public final class ServiceCounters
         ACCOUNTS,
         /** Balances over all accounts. */
         BALANCES,
-        /** Remembered transfers. */
+        /** Transfers retained for deduplication. */
         TRANSFERS,
-        /** Withdrawals that are held. */
+        /** Pending withdrawals. */
         WITHDRAWALS,
-        /** Sessions with the cluster. */
+        /** Open client sessions. */
         SESSIONS
     }
 
@@ -37,7 +37,7 @@ public final class ServiceCounters
     private static final int MAX_EVENT_TYPES = 64;
     private static final long COMPARISON_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Plain, because every event counts here. The end of a command's events makes the counts visible. */
+    /** Written with plain stores, because this is on every event's path. The end of each command publishes them. */
     private final long[] events = new long[MAX_EVENT_TYPES];
     private final AtomicLongArray refusals = new AtomicLongArray(RejectCode.values().length);
     private final AtomicLongArray stocks = new AtomicLongArray(Stock.values().length);
@@ -62,8 +62,8 @@ public final class ServiceCounters
     }
 
     /**
-     * Keeps the first place of each minute, for comparing nodes: all apply the same ticks. The first tick after a start
-     * may be in the middle of a minute, so it only says which minute it is.
+     * Saves the chain hash at the first tick of each minute, for comparing nodes, which all apply the same ticks. The
+     * first tick after start-up is skipped, because it may fall in the middle of a minute.
      */
     void onTick(final long timestampNs, final long eventSeq, final long chainHash)
     {
@@ -81,58 +81,43 @@ public final class ServiceCounters
 
     private void compareAt(final long eventSeq, final long chainHash)
     {
-        // A reader that meets the two stores half done sees 0, which compares with nothing.
+        // A reader that runs between these stores sees 0 and skips the sample.
         comparedEventSeq.set(0);
         comparedChainHash.set(chainHash);
         comparedEventSeq.set(eventSeq);
     }
 
-    /**
-     * @param templateId of an event.
-     * @return how many of them were recorded.
-     */
+    /** The number of recorded events with this template id. */
     public long events(final int templateId)
     {
         return (long)COUNT.getAcquire(events, templateId);
     }
 
-    /**
-     * @param code of a refusal.
-     * @return how many commands were refused with it.
-     */
+    /** The number of commands rejected with this code. */
     public long refusals(final RejectCode code)
     {
         return refusals.getOpaque(code.ordinal());
     }
 
-    /**
-     * @param stock to look at.
-     * @return its size at the last tick of the cluster's clock.
-     */
+    /** The size at the last tick. */
     public long stock(final Stock stock)
     {
         return stocks.getOpaque(stock.ordinal());
     }
 
-    /**
-     * @return cluster time of the last tick; 0 before the first.
-     */
+    /** The cluster time of the last tick; 0 before the first. */
     public long clusterTimeNs()
     {
         return clusterTimeNs.getOpaque();
     }
 
-    /**
-     * @return the last event of the minute that ended last in cluster time; 0 when there is none yet.
-     */
+    /** The last event of the most recently completed minute of cluster time; 0 if there is none yet. */
     public long comparedEventSeq()
     {
         return comparedEventSeq.get();
     }
 
-    /**
-     * @return chain hash of that event, unsigned. It is the same on every node.
-     */
+    /** The chain hash at {@link #comparedEventSeq}, unsigned. It is the same on every node. */
     public long comparedChainHash()
     {
         return comparedChainHash.get();

@@ -50,8 +50,8 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.List;
 
 /**
- * Reads a snapshot into a new core. It throws unless the snapshot is complete, its state hash is right, and its event
- * stream has the same geometry as this node's. The node must then stop.
+ * Loads a snapshot into an empty core. It throws unless the snapshot is complete, its state hash matches, and its event
+ * stream has this node's term length, MTU and initial term id. The node must then stop.
  */
 final class SnapshotLoader implements FragmentHandler
 {
@@ -417,7 +417,7 @@ final class SnapshotLoader implements FragmentHandler
             countdownRecord.deadlineNs());
     }
 
-    /** What only some orders have comes before their records. */
+    /** Reads the trailing-stop or pending-order record that may precede an order's record. */
     private void onBeforeOrder(final DirectBuffer buffer, final int body)
     {
         if (PendingOrderRecordDecoder.TEMPLATE_ID == messageHeader.templateId())

@@ -7,31 +7,23 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.io.File;
 
-/**
- * The stream that a snapshot is written to.
- */
+/** The stream to which snapshot records are written. */
 interface SnapshotSink
 {
-    /** What a snapshot leaves free on the disk, for the log that goes on. */
+    /** Disk space that a snapshot leaves free for the log. */
     long RESERVED_BYTES = 128L * 1024 * 1024;
-    /** How much may be written between two looks at the disk. */
+    /** Bytes written between free-space checks. */
     int LOOK_BYTES = 1024 * 1024;
 
     /**
-     * Claim space for the next record. This waits without a time limit, because Aeron would accept half a snapshot as a
-     * complete one.
+     * Claims space for the next record, which the caller must fill and commit. Blocks without a timeout, because Aeron
+     * would accept a partial snapshot as complete.
      *
-     * @param length of the record in bytes.
-     * @param claim  set to the space. The caller must fill and commit it.
+     * @param length the record's length in bytes.
      */
     void claim(int length, BufferClaim claim);
 
-    /**
-     * The same sink, as long as its disk has room.
-     *
-     * @param sink   to write to.
-     * @param folder on the disk that it is recorded on.
-     */
+    /** Wraps a sink so that it throws {@link SnapshotFailure} when the disk that holds the folder runs low on space. */
     static SnapshotSink whileThereIsRoom(final SnapshotSink sink, final File folder)
     {
         final long[] lookAfter = {0};
@@ -52,7 +44,7 @@ interface SnapshotSink
         };
     }
 
-    /** The sink that Aeron Cluster records. */
+    /** Returns a sink that writes to a recorded publication. */
     static SnapshotSink of(final ExclusivePublication publication, final IdleStrategy idleStrategy)
     {
         return (length, claim) ->

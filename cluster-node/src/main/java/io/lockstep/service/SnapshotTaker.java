@@ -45,10 +45,7 @@ import io.lockstep.sbe.snapshot.VerdictLogRecordEncoder;
 import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * Writes a snapshot of the whole state. The first and the last record let {@link SnapshotLoader} see whether it is
- * complete.
- */
+/** Writes a snapshot of the whole state. Its first and last records let {@link SnapshotLoader} detect truncation. */
 final class SnapshotTaker implements StateVisitor
 {
     private static final int BODY_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;

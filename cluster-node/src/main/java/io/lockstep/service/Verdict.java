@@ -4,38 +4,36 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 
-/**
- * The result of a command, as far as a copy of the command must get it again. The object is reused.
- */
+/** A command's result, stored so that a duplicate of the command gets the same reply. The object is reused. */
 final class Verdict
 {
     private static final int NO_STATUS = 0xFF;
     private static final long DUPLICATE_BIT = 1L << 24;
     private static final long NEW_ORDER_BIT = 1L << 25;
 
-    /** Finds the verdict. A later verdict with the same key hides an earlier one. */
+    /** The lookup key. A later verdict with the same key shadows an earlier one. */
     long key;
-    /** A command is a copy only if this matches too. */
+    /** A second hash, which must also match for a command to be a duplicate. */
     long digest;
     long accountId;
     long requestTimeNs;
     long clusterTimeNs;
-    /** The command's last event, or the last event before it. */
+    /** The command's last event, or the preceding event if it emitted none. */
     long eventSeq;
     long correlationId;
     /** The id of the command's first order, or the available amount after a money command. */
     long value;
     RejectCode code = RejectCode.NONE;
-    /** Of the closed order that a rejected command names; else null. */
+    /** The status of the closed order that a rejected command refers to; otherwise null. */
     OrderStatus orderStatus;
-    /** Orders whose reports answer the command. Their ids count up from {@link #value}. */
+    /** The number of orders whose reports answer the command. Their ids are consecutive, from {@link #value}. */
     int orderCount;
     int affectedOrders;
     boolean isDuplicate;
-    /** Whether the command was to place an order at its own request time. */
+    /** Whether the command places an order and is identified by its own request time. */
     boolean isNewOrder;
 
-    /** A command counts as applied until its answer says otherwise. */
+    /** Resets the result to success, which holds unless the reply sets a reject code. */
     void clearResult()
     {
         value = Quantities.NULL_VALUE;
@@ -52,7 +50,7 @@ final class Verdict
         return RejectCode.NONE != code;
     }
 
-    /** The small fields as one word, in the layout of the snapshot's VerdictRecord. */
+    /** Packs the small fields into one word, in the layout of the snapshot's VerdictRecord. */
     long packResult()
     {
         return code.code() | (null == orderStatus ? NO_STATUS : orderStatus.code()) << 8 | orderCount << 16 |

@@ -5,11 +5,11 @@ import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Invariants;
 
 /**
- * An off-heap ring of verdicts, oldest first, with a hash index by key.
+ * An off-heap ring buffer of command results (verdicts), oldest first, with a hash index by key.
  * <p>
- * A bucket has the position of its latest verdict, and each verdict links to the one before. Positions only grow, so
- * a chain ends at the first position that has left the ring, and removal touches no index. The memory is reserved
- * once and never moves.
+ * A bucket holds the position of its latest verdict, and each verdict links to the previous one. Positions only grow,
+ * so a chain ends at the first position that has left the ring, and removal never updates the index. The memory is
+ * allocated once.
  */
 final class VerdictLog
 {
@@ -29,17 +29,17 @@ final class VerdictLog
 
     private final int capacity;
     private final long retentionNs;
-    /** Null until the first verdict: most logs of most services stay empty. */
+    /** Allocated on the first verdict, because many logs stay empty. */
     private Memory records;
     private Memory buckets;
-    /** Positions count from 1, so that an empty bucket is before the head. */
+    /** Positions start at 1, so that an empty bucket (0) points before the head. */
     private long head = 1;
     private long tail = 1;
     private long oldestClusterTimeNs = Long.MAX_VALUE;
     private long evictedRequestTimeNs = NEVER;
     private long evictedClusterTimeNs = NEVER;
 
-    /** @param capacity a power of two. */
+    /** @param capacity must be a power of two. */
     VerdictLog(final int capacity, final long retentionNs)
     {
         this.capacity = capacity;
@@ -85,7 +85,7 @@ final class VerdictLog
         oldestClusterTimeNs = Math.min(oldestClusterTimeNs, verdict.clusterTimeNs);
     }
 
-    /** Reads the latest verdict with a key, if it has this digest. */
+    /** Reads the latest verdict with this key. Returns false if there is none or its digest differs. */
     boolean find(final long key, final long digest, final Verdict found)
     {
         long position = head == tail ? 0 : buckets.getLong(bucket(key));
@@ -101,7 +101,7 @@ final class VerdictLog
         return true;
     }
 
-    /** @param place 0 for the oldest. */
+    /** @param place the index from the oldest verdict, which is 0. */
     void read(final int place, final Verdict verdict)
     {
         final long at = offset(head + place);
@@ -116,7 +116,7 @@ final class VerdictLog
         verdict.unpackResult(records.getLong(at + RESULT));
     }
 
-    /** Takes the oldest verdict out. One that has not expired counts as evicted. */
+    /** Removes the oldest verdict. If it has not expired, it is recorded as evicted. */
     void removeOldest(final long nowNs, final Verdict removed)
     {
         read(0, removed);
@@ -130,7 +130,7 @@ final class VerdictLog
         oldestClusterTimeNs = head == tail ? Long.MAX_VALUE : records.getLong(offset(head) + CLUSTER_TIME_NS);
     }
 
-    /** Whether a verdict on a request of this time would still be here, had the log not been full. */
+    /** Whether the verdict for this request time may have been evicted early because the log was full. */
     boolean mayHaveEvicted(final long requestTimeNs, final long nowNs)
     {
         return requestTimeNs <= evictedRequestTimeNs && evictedClusterTimeNs >= nowNs - retentionNs;
@@ -152,7 +152,7 @@ final class VerdictLog
         evictedClusterTimeNs = clusterTimeNs;
     }
 
-    /** Covers all that a snapshot saves. The links are left out, because positions differ between nodes. */
+    /** Hashes all fields that a snapshot saves. The links are excluded, because positions differ between nodes. */
     long checksum()
     {
         long hash = Hashing64.mix(Hashing64.mix(size(), evictedRequestTimeNs), evictedClusterTimeNs);

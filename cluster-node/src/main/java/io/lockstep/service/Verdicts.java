@@ -6,23 +6,24 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The remembered verdicts. They are replicated state, saved in snapshots beside the core. There are three logs, so
- * that a trader's flood evicts neither the gateway's verdicts nor those on money.
+ * Stores recent command results (verdicts) for deduplication. They are replicated state, saved in snapshots with the
+ * core. There are three logs, so that a flood from one trader evicts neither the gateway's verdicts nor those of money
+ * commands.
  */
 final class Verdicts
 {
-    /** Verdicts are remembered from this feature level on. */
+    /** Verdicts are stored from this feature level on. */
     static final int FEATURE_LEVEL = CommandKind.LEVEL_5;
-    /** Verdicts in each log. */
+    /** The number of verdicts that each log holds. */
     static final int CAPACITY = 1 << 19;
-    /** Longer than the gateway's longest recvWindow and reply timeout together. */
+    /** Exceeds the sum of the gateway's maximum recvWindow and its reply timeout. */
     static final long RETENTION_NS = TimeUnit.MINUTES.toNanos(3);
 
-    /** Of commands that are identified by their own fields. */
+    /** Verdicts of commands that are identified by their own fields. */
     final VerdictLog commands;
-    /** Of commands that come with an idempotency key. */
+    /** Verdicts of commands that have an idempotency key. */
     final VerdictLog requests;
-    /** Of rejected money commands. The core remembers the applied ones for as long. */
+    /** Verdicts of rejected money commands. The core retains applied ones for the same time. */
     final VerdictLog moneyRejects;
 
     Verdicts()
@@ -37,7 +38,7 @@ final class Verdicts
         moneyRejects = new VerdictLog(capacity, ExchangeLimits.TRANSFER_MEMORY_NS);
     }
 
-    /** In the order of the snapshot. */
+    /** Returns the logs in snapshot order. */
     List<VerdictLog> logs()
     {
         return List.of(commands, requests, moneyRejects);

@@ -15,14 +15,14 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Replies that a session did not take at once, in their order. They are sent between commands.
+ * A FIFO queue of replies for a back-pressured session. They are sent between commands.
  * <p>
- * Aeron Cluster lets a service use a {@link ClientSession} inside a command only. So this has a publication of its own
- * with the same channel and stream, which Aeron makes one with that of the session.
+ * Aeron Cluster lets a service use a {@link ClientSession} only while it processes a log entry. This class therefore
+ * adds a publication with the session's channel and stream id, which shares the session's log buffer.
  */
 final class WaitingReplies
 {
-    /** The reports of one order that fills 100,000 others fit. */
+    /** Large enough for the reports of one order with 100,000 fills. */
     static final int MAX_BYTES = 32 * 1024 * 1024;
 
     private static final int FIRST_BYTES = 64 * 1024;
@@ -46,19 +46,19 @@ final class WaitingReplies
         return queue.isEmpty();
     }
 
-    /** The last quarter is left for the answers to other commands. */
+    /** The last quarter is reserved for replies to other commands. */
     boolean isNearlyFull()
     {
         return queue.size() > MAX_BYTES - MAX_BYTES / 4;
     }
 
-    /** False when there is no more room. */
+    /** Returns false if the queue is full. */
     boolean add(final DirectBuffer buffer, final int length)
     {
         return queue.append(buffer, 0, length);
     }
 
-    /** Sends what the session takes without waiting. Returns the number of replies. */
+    /** Sends queued replies without blocking. Returns the number of bytes dequeued. */
     int send(final Cluster cluster, final long leadershipTermId)
     {
         if (null == publication || publication.isClosed())
@@ -87,7 +87,7 @@ final class WaitingReplies
         }
         catch (final RegistrationException ex)
         {
-            // The client's channel cannot be used. Its replies wait until there is no more room.
+            // The client's response channel is invalid. Its replies stay queued until the backlog overflows.
             registrationId = Aeron.NULL_VALUE;
         }
         if (null != publication)
@@ -101,7 +101,7 @@ final class WaitingReplies
         return publication.offer(header, 0, header.capacity(), buffer, offset, length) > 0;
     }
 
-    /** Forgets the replies. */
+    /** Discards the queued replies and closes the publication. */
     void close(final Aeron aeron)
     {
         if (Aeron.NULL_VALUE != registrationId)
