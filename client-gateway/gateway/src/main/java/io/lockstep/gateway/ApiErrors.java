@@ -3,29 +3,23 @@ package io.lockstep.gateway;
 import io.lockstep.sbe.common.RejectCode;
 
 /**
- * The errors that the gateway itself gives, before or instead of the cluster; {@link RejectTable} has those that the
- * cluster gives. The messages are the dialect's own, because clients match on the text. Stateless.
+ * Factories for the errors that the gateway raises itself; {@link RejectTable} maps the cluster's rejects. The messages
+ * are Binance's, verbatim, because clients match on the text. Stateless.
  */
 public final class ApiErrors
 {
-    /** What a client sees when the cluster cannot be asked now; nothing was sent, so trying again is safe. */
+    /** The message when the cluster is unavailable. Nothing was sent, so a retry is safe. */
     public static final String BUSY = "Internal error; unable to process your request. Please try again.";
-    /** What a client sees when a command may or may not have been applied. */
+    /** The message when a command may or may not have been applied. */
     public static final String OUTCOME_UNKNOWN =
         "Timeout waiting for response from backend server. Send status unknown; execution status unknown.";
-    /** The sentence that some clients look for in the body before they take an order's state for unknown. */
+    /** Some client libraries treat an order's state as unknown only if the body contains this sentence. */
     private static final String CHECK_REQUEST = "Unknown error, please check your request or try again later.";
 
     private ApiErrors()
     {
     }
 
-    /**
-     * A parameter that must be there is not.
-     *
-     * @param name of the parameter.
-     * @return the error.
-     */
     public static ApiException mandatory(final String name)
     {
         return badRequest(
@@ -33,24 +27,12 @@ public final class ApiErrors
             name + ": required");
     }
 
-    /**
-     * A parameter is there and empty.
-     *
-     * @param name of the parameter.
-     * @return the error.
-     */
     public static ApiException empty(final String name)
     {
         return badRequest(-1105, "Parameter '" + name + "' was empty.", name + ": must not be empty");
     }
 
-    /**
-     * A parameter has characters that it may not have.
-     *
-     * @param name  of the parameter.
-     * @param legal the rule, as a pattern.
-     * @return the error.
-     */
+    /** A parameter does not match the regular expression {@code legal}. */
     public static ApiException illegal(final String name, final String legal)
     {
         return badRequest(
@@ -59,51 +41,26 @@ public final class ApiErrors
             name + ": must match " + legal);
     }
 
-    /**
-     * A parameter has a value outside of its rule.
-     *
-     * @param name of the parameter.
-     * @param rule that it broke.
-     * @return the error.
-     */
+    /** A parameter's value breaks the given rule. */
     public static ApiException invalid(final String name, final String rule)
     {
         return badRequest(-1130, "Data sent for parameter '" + name + "' is not valid.", name + ": " + rule);
     }
 
-    /**
-     * A decimal has more decimals than it may; it is not rounded.
-     *
-     * @param name  of the parameter.
-     * @param scale decimals allowed.
-     * @return the error.
-     */
+    /** A decimal has more than {@code scale} fraction digits. The gateway never rounds. */
     public static ApiException tooPrecise(final String name, final int scale)
     {
         return badRequest(
             -1111, "Parameter '" + name + "' has too much precision.", name + ": at most " + scale + " decimals");
     }
 
-    /**
-     * A parameter that this kind of order does not take.
-     *
-     * @param name of the parameter.
-     * @param rule why not.
-     * @return the error.
-     */
+    /** A parameter does not apply to this order type. */
     public static ApiException notRequired(final String name, final String rule)
     {
         return badRequest(-1106, "Parameter '" + name + "' sent when not required.", name + ": " + rule);
     }
 
-    /**
-     * Parameters that nothing has read.
-     *
-     * @param readCount parameters read.
-     * @param sentCount parameters sent.
-     * @param names     of those not read.
-     * @return the error.
-     */
+    /** The request has parameters that no handler has read. */
     public static ApiException unread(final int readCount, final int sentCount, final String names)
     {
         return badRequest(
@@ -113,12 +70,7 @@ public final class ApiErrors
             names + ": unknown or unsupported here");
     }
 
-    /**
-     * The same parameter more than once.
-     *
-     * @param name of the parameter.
-     * @return the error.
-     */
+    /** A parameter was sent more than once. */
     public static ApiException repeated(final String name)
     {
         return badRequest(
@@ -126,100 +78,56 @@ public final class ApiErrors
             name + ": may be sent once in the query and once in the body");
     }
 
-    /**
-     * A symbol that no instrument has.
-     *
-     * @param name of the parameter.
-     * @return the error.
-     */
     public static ApiException unknownSymbol(final String name)
     {
         return badRequest(-1121, "Invalid symbol.", name + ": no such instrument");
     }
 
-    /**
-     * The request came outside of its time window.
-     *
-     * @param detail how far.
-     * @return the error.
-     */
+    /** The request arrived after its {@code recvWindow} expired. */
     public static ApiException stale(final String detail)
     {
         return badRequest(-1021, "Timestamp for this request is outside of the recvWindow.", detail);
     }
 
-    /**
-     * The request is dated in the future.
-     *
-     * @param detail how far.
-     * @return the error.
-     */
+    /** The request's timestamp is in the future. */
     public static ApiException early(final String detail)
     {
         return badRequest(-1021, "Timestamp for this request was 1000ms ahead of the server's time.", detail);
     }
 
-    /**
-     * A page of history that needs what is no longer kept.
-     *
-     * @param detail what can be had.
-     * @return the error.
-     */
+    /** A history query reaches back beyond the retained entries. The detail names the available range. */
     public static ApiException tooFarBack(final String detail)
     {
         return badRequest(-1127, "Lookup interval is too big.", detail);
     }
 
-    /**
-     * A listen key that is none.
-     *
-     * @return the error.
-     */
+    /** The listen key is unknown or has expired. */
     public static ApiException noListenKey()
     {
         return badRequest(
             -1125, "This listenKey does not exist.", "listenKey: not one of this gateway, or older than an hour");
     }
 
-    /**
-     * A value that is not a multiple of its step, or has more decimals than the market.
-     *
-     * @param filter that refuses it, such as PRICE_FILTER.
-     * @param detail the value and the step.
-     * @return the error.
-     */
+    /** A value breaks a Binance symbol filter, such as {@code PRICE_FILTER}. */
     public static ApiException filterFailure(final String filter, final String detail)
     {
         return badRequest(-1013, "Filter failure: " + filter, detail);
     }
 
-    /**
-     * No key, or what cannot be one.
-     *
-     * @return the error.
-     */
+    /** The API key header is missing or malformed. */
     public static ApiException noKey()
     {
         return new ApiException(
             401, -2014, "API-key format invalid.", "X-MBX-APIKEY: header with an API key required", null);
     }
 
-    /**
-     * A key that does not exist or may not do this.
-     *
-     * @param detail why.
-     * @return the error.
-     */
+    /** The API key is unknown or lacks the permission. */
     public static ApiException notPermitted(final String detail)
     {
         return new ApiException(401, -2015, "Invalid API-key, IP, or permissions for action.", detail, null);
     }
 
-    /**
-     * A key but no signature.
-     *
-     * @return the error.
-     */
+    /** The request has an API key but no signature. */
     public static ApiException unsigned()
     {
         return new ApiException(
@@ -227,11 +135,6 @@ public final class ApiErrors
             "signature: this request must be signed", null);
     }
 
-    /**
-     * A signature that is not of this request and key.
-     *
-     * @return the error.
-     */
     public static ApiException badSignature()
     {
         return badRequest(
@@ -240,11 +143,7 @@ public final class ApiErrors
             "of the raw query without it, then the raw body");
     }
 
-    /**
-     * A route signature that is not of this request and key, or another kind where the key requires one.
-     *
-     * @return the error.
-     */
+    /** The route signature is wrong, or the key requires one and got another kind of signature. */
     public static ApiException badRouteSignature()
     {
         return badRequest(
@@ -253,36 +152,20 @@ public final class ApiErrors
             "ended by a line feed, then the raw body; a key with requireRouteSignature takes no other signature");
     }
 
-    /**
-     * An account that is not the key's.
-     *
-     * @return the error.
-     */
+    /** The request names an account that does not belong to the API key. */
     public static ApiException foreignAccount()
     {
         return new ApiException(
             403, -1002, "You are not authorized to execute this request.", "user_id: is not the key's account", null);
     }
 
-    /**
-     * Something that the gateway does not do.
-     *
-     * @param httpStatus of the reply.
-     * @param detail     what.
-     * @return the error.
-     */
+    /** The gateway does not support the route or operation. */
     public static ApiException unsupported(final int httpStatus, final String detail)
     {
         return new ApiException(httpStatus, -1020, "This operation is not supported.", detail, null);
     }
 
-    /**
-     * An address has used more weight than it may.
-     *
-     * @param limit   weight in a minute.
-     * @param seconds until the next minute.
-     * @return the error.
-     */
+    /** An IP address has exceeded its request weight per minute; {@code seconds} remain until the next minute. */
     public static ApiException tooMuchWeight(final long limit, final long seconds)
     {
         return new ApiException(
@@ -291,13 +174,7 @@ public final class ApiErrors
             "wait " + seconds + " s, or this address will be banned", null).retryAfter(seconds);
     }
 
-    /**
-     * An address went on asking after it was refused.
-     *
-     * @param untilMs end of the ban, milliseconds since the epoch.
-     * @param nowMs   milliseconds since the epoch.
-     * @return the error.
-     */
+    /** An IP address kept sending after a 429 and is banned. Times are milliseconds since the epoch. */
     public static ApiException banned(final long untilMs, final long nowMs)
     {
         final long seconds = (untilMs - nowMs + 999) / 1_000;
@@ -307,27 +184,18 @@ public final class ApiErrors
             "the ban ends in " + seconds + " s", null).retryAfter(seconds);
     }
 
-    /**
-     * An account has sent more orders than it may.
-     *
-     * @param limit   of orders.
-     * @param span    of time that it holds for, such as 10 SECOND.
-     * @param seconds until the next span.
-     * @return the error.
-     */
+    /** An account has exceeded the gateway's order rate limit. */
     public static ApiException tooManyOrders(final long limit, final String span, final long seconds)
     {
         return tooManyOrders(limit, span, seconds, null);
     }
 
     /**
-     * An account has sent more orders than it may.
+     * An account has exceeded an order rate limit.
      *
-     * @param limit   of orders.
-     * @param span    of time that it holds for, such as 10 SECOND.
-     * @param seconds until the next span.
-     * @param reject  of the cluster; null when the gateway refuses.
-     * @return the error.
+     * @param span the limit's window, such as {@code 10 SECOND}.
+     * @param seconds until the next window.
+     * @param reject the cluster's code, or null if the gateway enforced the limit.
      */
     public static ApiException tooManyOrders(
         final long limit, final String span, final long seconds, final RejectCode reject)
@@ -337,22 +205,13 @@ public final class ApiErrors
             "wait " + seconds + " s; nothing was " + (null == reject ? "sent" : "placed"), reject).retryAfter(seconds);
     }
 
-    /**
-     * The cluster cannot be asked now. Nothing was sent.
-     *
-     * @param detail why.
-     * @return the error.
-     */
+    /** The cluster is unavailable or overloaded. Nothing was sent. */
     public static ApiException busy(final String detail)
     {
         return new ApiException(503, -1001, BUSY, detail, null);
     }
 
-    /**
-     * A command was sent and no answer came: it may have been applied.
-     *
-     * @return the error.
-     */
+    /** A command was sent but not answered, so it may have been applied. */
     public static ApiException outcomeUnknown()
     {
         return new ApiException(
@@ -361,25 +220,12 @@ public final class ApiErrors
             null);
     }
 
-    /**
-     * An error with HTTP status 400.
-     *
-     * @param code    of the dialect.
-     * @param message of the dialect.
-     * @param detail  field and rule; may be null.
-     * @return the error.
-     */
     public static ApiException badRequest(final int code, final String message, final String detail)
     {
         return new ApiException(400, code, message, detail, null);
     }
 
-    /**
-     * An address has as many connections as it may.
-     *
-     * @param limit of connections.
-     * @return the error.
-     */
+    /** An IP address has reached its connection limit. */
     public static ApiException tooManyConnections(final int limit)
     {
         return new ApiException(
@@ -388,11 +234,8 @@ public final class ApiErrors
     }
 
     /**
-     * A client's long queries have taken more than its share of the read model's thread.
-     *
-     * @param share   of the thread's time that a client has: one part in this many.
-     * @param seconds until it may ask again.
-     * @return the error.
+     * A client's slow queries have used more than {@code 1/share} of the read model thread's time. It may retry after
+     * {@code seconds}.
      */
     public static ApiException tooMuchReadTime(final long share, final long seconds)
     {
@@ -402,7 +245,7 @@ public final class ApiErrors
             .retryAfter(seconds);
     }
 
-    /** An account's large orders have had more fills than it may. */
+    /** An account's large orders have exceeded its fill rate limit. */
     public static ApiException tooManyFills(final long fillsPerSecond, final int freeFills, final long seconds)
     {
         return new ApiException(

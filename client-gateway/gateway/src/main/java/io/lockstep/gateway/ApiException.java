@@ -3,9 +3,9 @@ package io.lockstep.gateway;
 import io.lockstep.sbe.common.RejectCode;
 
 /**
- * A request that is answered with an error of the dialect: HTTP status, code and the exact message that clients match
- * on; the detail says what the fixed message cannot. Immutable and without a stack trace, for it is an answer and not a
- * fault.
+ * An error response in Binance's format: HTTP status, error code and the exact message that clients match on. The
+ * detail adds specifics that the fixed message cannot carry. It has no stack trace, because it is a response and not a
+ * bug.
  */
 public final class ApiException extends RuntimeException
 {
@@ -19,13 +19,10 @@ public final class ApiException extends RuntimeException
     private long retryAfterSeconds;
 
     /**
-     * An error with its parts.
-     *
-     * @param httpStatus of the reply.
-     * @param code       of the dialect, negative.
-     * @param message    of the dialect, verbatim.
-     * @param detail     which field and which rule; null when the message says it all.
-     * @param reject     what the cluster said; null when it was not asked.
+     * @param code Binance's error code, negative.
+     * @param message Binance's message, verbatim.
+     * @param detail the field and the rule that it broke; may be null.
+     * @param reject the cluster's reject code, or null if the cluster was not asked.
      */
     public ApiException(
         final int httpStatus, final int code, final String message, final String detail, final RejectCode reject)
@@ -37,51 +34,30 @@ public final class ApiException extends RuntimeException
         this.reject = reject;
     }
 
-    /**
-     * HTTP status of the reply.
-     *
-     * @return 4xx or 5xx.
-     */
     public int httpStatus()
     {
         return httpStatus;
     }
 
-    /**
-     * Code of the dialect.
-     *
-     * @return a negative number.
-     */
+    /** Binance's error code, which is negative. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * What the message cannot say.
-     *
-     * @return field and rule, or null.
-     */
+    /** The field and the rule that it broke, or null. */
     public String detail()
     {
         return detail;
     }
 
-    /**
-     * The cluster's own word for it.
-     *
-     * @return a reject code, or null when the cluster was not asked.
-     */
+    /** The cluster's reject code, or null if the cluster was not asked. */
     public RejectCode reject()
     {
         return reject;
     }
 
-    /**
-     * When asking again makes sense.
-     *
-     * @return seconds from now; 0 when nobody knows.
-     */
+    /** The value of the {@code Retry-After} header, or 0 if unknown. */
     public long retryAfterSeconds()
     {
         return retryAfterSeconds;
@@ -94,10 +70,8 @@ public final class ApiException extends RuntimeException
     }
 
     /**
-     * Bound a text that may repeat a client's input. Both ends stay, for they name the field and the rule.
-     *
-     * @param text of an error; may be null.
-     * @return the text, without its middle when it is long.
+     * Shortens a text that may echo client input by cutting out its middle: the ends name the field and the rule.
+     * Accepts null.
      */
     public static String abbreviate(final String text)
     {

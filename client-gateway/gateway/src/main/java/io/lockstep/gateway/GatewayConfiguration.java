@@ -19,12 +19,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What the gateway is told at start. Every value is checked when it is read; an unknown key, a missing one or a bad
- * value is an {@link IllegalArgumentException} that names the key and the rule. Immutable.
+ * The gateway's settings, validated when loaded. An unknown key, a missing key or a bad value throws an {@link
+ * IllegalArgumentException} that names the key and the rule. Immutable.
  */
 public final class GatewayConfiguration
 {
-    /** All keys of the gateway. */
     static final Settings KEYS = new Settings();
 
     private static final Setting<String> HTTP_HOST =
@@ -110,27 +109,22 @@ public final class GatewayConfiguration
     private static final Setting<Path> MODEL_FILE = KEYS.addOptional("model.file", Rule.path(),
         "api.keys.file with .model at its end", "keeps what was read of the exchange, so that a start takes no time");
 
-    /** How the cluster's thread waits. */
+    /** The idle strategy of the cluster agent's thread. */
     public enum Idle
     {
-        /** Looks again a few times, then sleeps ever longer, up to a millisecond; the media driver does the same. */
+        /** Spins briefly, then blocks until a request or a message wakes the thread. */
         BACKOFF,
         /** Sleeps for {@code idle.park.us}. */
         PARK,
-        /** Gives the core away and looks again. */
+        /** Yields the core between polls. */
         YIELD,
-        /** Never lets go of its core. */
+        /** Busy-spins. */
         SPIN
     }
 
     private final SettingValues values;
     private final StoreAccess cqlAccess;
 
-    /**
-     * Check and take properties.
-     *
-     * @param properties of the configuration file.
-     */
     public GatewayConfiguration(final Properties properties)
     {
         this(KEYS.of(properties));
@@ -146,28 +140,18 @@ public final class GatewayConfiguration
         }
     }
 
-    /**
-     * Read a configuration file.
-     *
-     * @param file of properties.
-     * @return the configuration.
-     */
     public static GatewayConfiguration load(final Path file)
     {
         return new GatewayConfiguration(KEYS.read(file));
     }
 
-    /**
-     * The configuration as it works, defaults included. Files that hold secrets are named, not shown.
-     *
-     * @return lines of key=value.
-     */
+    /** The effective configuration as {@code key=value} lines, defaults included. Secret files appear by name only. */
     public String describe()
     {
         return values.describe();
     }
 
-    /** What works, but should be looked at. */
+    /** Settings that are valid but suspicious. */
     List<String> warnings()
     {
         return values.warnings();
@@ -203,7 +187,7 @@ public final class GatewayConfiguration
         return values.getInt(MAX_BODY_BYTES);
     }
 
-    /** Nodes of the store; null when there is none. */
+    /** Contact points of the CQL store, or null if none is configured. */
     List<InetSocketAddress> cqlContacts()
     {
         return null == values.get(CQL_CONTACT) ? null : values.get(CQL_CONTACT).stream()
@@ -248,7 +232,7 @@ public final class GatewayConfiguration
         return values.get(METRICS_READERS);
     }
 
-    /** Those that the page of operators shows beside the gateway. */
+    /** The status endpoints that the operations page shows besides the gateway's own. */
     List<Endpoint> watchedProcesses()
     {
         return null == values.get(WATCHED_PROCESSES) ? List.of() : values.get(WATCHED_PROCESSES);
@@ -259,13 +243,13 @@ public final class GatewayConfiguration
         return values.getInt(REHEARSAL_ORDERS);
     }
 
-    /** Certificates to serve HTTPS with; null for HTTP. */
+    /** The TLS certificate chain, or null for plain HTTP. */
     Path tlsCertificateFile()
     {
         return values.get(TLS_CERTIFICATE_FILE);
     }
 
-    /** Private key of the first certificate; null for HTTP. */
+    /** The private key of the first certificate, or null for plain HTTP. */
     Path tlsKeyFile()
     {
         return values.get(TLS_KEY_FILE);
@@ -321,7 +305,7 @@ public final class GatewayConfiguration
         return values.get(PARK_US);
     }
 
-    /** Directory of the media driver; empty for a new one. */
+    /** The media driver's directory; empty to generate a new one. */
     String aeronDirectory()
     {
         return null == values.get(AERON_DIR) ? "" : values.get(AERON_DIR).toString();
@@ -332,7 +316,10 @@ public final class GatewayConfiguration
         return values.get(API_KEYS_FILE);
     }
 
-    /** Keeps the read model; the gateway may write beside the API keys, because it adds some. */
+    /**
+     * The file that persists the read model. It defaults to the API key file's directory, which must be writable
+     * anyway.
+     */
     Path modelFile()
     {
         final Path keys = apiKeysFile();

@@ -20,10 +20,9 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 
-/** What the gateway tells Prometheus. Any thread. */
+/** Renders the gateway's Prometheus metrics. Thread-safe. */
 final class GatewayMetrics
 {
-    /** All metrics of the gateway. */
     static final MetricList LIST = new MetricList();
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
@@ -95,7 +94,9 @@ final class GatewayMetrics
         return scrape.text();
     }
 
-    /** The file is read each time: the expiry of one that was renewed, but not loaded, would calm nobody wrongly. */
+    /**
+     * Reads the file on every scrape, so this reports the certificate on disk, which may be newer than the loaded one.
+     */
     private void addCertificate(final Scrape scrape)
     {
         if (null != configuration.tlsCertificateFile())
@@ -108,7 +109,7 @@ final class GatewayMetrics
             }
             catch (final IOException | CertificateException ex)
             {
-                // It was read at the start and is gone: the value is left out.
+                // The file was readable at start-up but is not now: omit the metric.
             }
         }
     }

@@ -40,8 +40,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The gateway process: HTTP on one side, the cluster on the other. Exits with 0 after a signal, 1 when it cannot run, 2
- * when its configuration is wrong.
+ * The gateway process, which translates between HTTP and the cluster. Exit codes: 0 after a signal, 1 on failure, 2 for
+ * a bad configuration.
  */
 public final class GatewayServer implements AutoCloseable
 {
@@ -69,9 +69,8 @@ public final class GatewayServer implements AutoCloseable
     private final HttpServer server;
 
     /**
-     * A gateway that is listening when this returns; it is ready when {@code /readyz} says so.
+     * Starts a gateway. It is listening on return, and ready once {@code /readyz} reports so.
      *
-     * @param configuration of it.
      * @throws IOException if the API keys cannot be read.
      */
     public GatewayServer(final GatewayConfiguration configuration) throws IOException
@@ -132,13 +131,13 @@ public final class GatewayServer implements AutoCloseable
         connection = opened;
         if (null != storedHistory)
         {
-            // The first look-up does not wait for the driver to start.
+            // Connect now, so that the first history query does not wait for the CQL driver to start.
             historyExecutor.execute(storedHistory::isThere);
         }
         LOGGER.info("listening on {}:{} with {} API keys", configuration.httpHost(), server.port(), keys.size());
     }
 
-    /** Before the read model catches up, which would take half of the processor from it. */
+    /** Runs before the read model starts to catch up, because the two would compete for the CPU. */
     private static void rehearse(final int orders)
     {
         final long beginNs = System.nanoTime();
@@ -149,30 +148,24 @@ public final class GatewayServer implements AutoCloseable
         }
         catch (final Exception ex)
         {
-            // Netty throws checked exceptions undeclared. A cold gateway is better than none.
+            // Netty throws checked exceptions undeclared. A failed warm-up must not stop the gateway.
             LOGGER.warn("the rehearsal failed; the first requests will be slow", ex);
         }
     }
 
-    /**
-     * Run the process.
-     *
-     * @param args see {@code --help}.
-     */
     public static void main(final String[] args)
     {
         System.exit(run(args));
     }
 
-    /** Port that is listened on. */
     int port()
     {
         return server.port();
     }
 
     /**
-     * Take no more connections, for clients that are cut off come back at once, and would wait for answers here. Then
-     * stop the cluster's thread, which answers what is open, and the server that carries the answers.
+     * Stops accepting connections first, because disconnected clients reconnect at once and would wait here in vain.
+     * Then stops the cluster agent, which completes all pending requests, and last the server that sends the responses.
      */
     @Override
     public void close()
@@ -251,7 +244,7 @@ public final class GatewayServer implements AutoCloseable
         }
     }
 
-    /** Runs in the hook of a signal. Halting says 0 where the JVM's own exit would say that a signal ended it. */
+    /** Runs in the shutdown hook. It halts the JVM to exit with 0; a normal exit would report the signal. */
     private static void stop(final CountDownLatch signalled, final CountDownLatch closed)
     {
         signalled.countDown();
@@ -268,7 +261,7 @@ public final class GatewayServer implements AutoCloseable
         Runtime.getRuntime().halt(isClosed ? 0 : 1);
     }
 
-    /** What makes HTTPS of HTTP; null when no certificate is configured. */
+    /** The server's TLS context, or null if no certificate is configured. */
     static SslContext tlsOf(final GatewayConfiguration configuration) throws IOException
     {
         return null == configuration.tlsCertificateFile() ? null : SslContextBuilder

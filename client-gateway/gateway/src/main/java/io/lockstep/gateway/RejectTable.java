@@ -5,20 +5,16 @@ import io.lockstep.sbe.common.RejectCode;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * What each reject code of the cluster is in the dialect: HTTP status, code and the message verbatim. The only place
- * that says so. Immutable.
- */
+/** Maps each of the cluster's reject codes to an HTTP status and Binance's error code and message. Immutable. */
 public final class RejectTable
 {
-    /** What was asked, where the dialect tells the same refusal differently. */
+    /** The kind of request. Binance reports an unknown order differently for a cancel and for a query. */
     public enum Request
     {
-        /** A new order, money, administration. */
+        /** A new order, a transfer or an admin command. */
         COMMAND,
-        /** A cancel. */
         CANCEL,
-        /** A question about one order. */
+        /** A query for one order. */
         QUERY
     }
 
@@ -32,14 +28,14 @@ public final class RejectTable
 
     static
     {
-        // None of these should reach a client; if one does it is still an answer, and the right kind of one.
+        // These codes should never reach a client. If one does, it still gets a status of the right class.
         row(RejectCode.NONE, 500, -1000, "An unknown error occurred while processing the request.");
         row(RejectCode.NULL_VAL, 500, -1000, "An unknown error occurred while processing the request.");
         row(RejectCode.UNKNOWN_MESSAGE, 400, -1020, "This operation is not supported.");
         row(RejectCode.MALFORMED_MESSAGE, 400, -1130, "Data sent for a parameter is not valid.");
         row(RejectCode.UNAUTHORISED, 401, -2015, "Invalid API-key, IP, or permissions for action.");
 
-        // A refusal of a newer cluster that this gateway has no name for: refused for certain, so 4xx.
+        // A code from a newer cluster that this gateway does not know. It is a definite reject, so the status is 4xx.
         row(RejectCode.NON_REPRESENTABLE, 400, -2010, "Order was rejected.");
         row(RejectCode.SBE_UNKNOWN, 400, -2010, "Order was rejected.");
 
@@ -95,26 +91,13 @@ public final class RejectTable
     {
     }
 
-    /**
-     * The dialect's error for a refusal.
-     *
-     * @param reject  of the cluster.
-     * @param request that was refused.
-     * @return the error to answer with; its detail carries the reject code's own name.
-     */
+    /** The error response for a reject, without a detail. */
     public static ApiException errorOf(final RejectCode reject, final Request request)
     {
         return errorOf(reject, request, null);
     }
 
-    /**
-     * The dialect's error for a refusal.
-     *
-     * @param reject  of the cluster.
-     * @param request that was refused.
-     * @param detail  which limit and which value; null when it is not known.
-     * @return the error to answer with.
-     */
+    /** The error response for a reject. The detail names the limit and the value, and may be null. */
     public static ApiException errorOf(final RejectCode reject, final Request request, final String detail)
     {
         Row row = ROWS.get(reject);
@@ -125,12 +108,7 @@ public final class RejectTable
         return new ApiException(row.httpStatus(), row.code(), row.message(), detail, reject);
     }
 
-    /**
-     * Whether the table has a row of its own for a code.
-     *
-     * @param reject of the cluster.
-     * @return true if so.
-     */
+    /** Whether the table has a row for the code. */
     static boolean covers(final RejectCode reject)
     {
         return ROWS.containsKey(reject);

@@ -1,4 +1,5 @@
 /**
- * The gateway: HTTP for everybody who does not speak SBE. Arrow: http → cluster → model; security and json stand alone.
+ * The gateway process: it serves Binance's spot API over HTTP and WebSocket, and talks SBE to the cluster. This package
+ * holds start-up, configuration and metrics. It wires the subpackages together, and none of them depends on it.
  */
 package io.lockstep.gateway;

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Bounds the requests in flight, lane by lane. The last quarter of the lanes of queries and cancels is kept for clients
- * with few requests in flight, so one client cannot fill them. Any thread.
+ * Bounds the requests in flight per lane. The last quarter of the query and cancel lanes is reserved for clients with
+ * few requests in flight, so one client cannot fill them. Thread-safe.
  */
 final class AdmissionControl
 {
     static final int MIN_RESERVE = 256;
-    /** Clients are counted by hash, which bounds the memory. A collision only matters in a lane that is nearly full. */
+    /** Clients are counted by hash, which bounds the memory. A collision matters only when a lane is nearly full. */
     private static final int CLIENT_SLOTS = 4_096;
     private static final int FEW_REQUESTS = 32;
     private static final Lane[] LANES = Lane.values();
@@ -29,7 +29,7 @@ final class AdmissionControl
         this.waitingLine = waitingLine;
     }
 
-    /** Requests in flight in all lanes together, at most. */
+    /** The maximum number of requests in flight over all lanes. */
     static int totalCapacity(final int maxInFlight)
     {
         return Arrays.stream(LANES).mapToInt((lane) -> capacity(lane, maxInFlight)).sum();
@@ -40,14 +40,14 @@ final class AdmissionControl
         return switch (lane)
         {
             case QUERY -> maxInFlight;
-            // The reserve is for the reads that complete an order's answer.
+            // The reserve is for the reads that complete an order's response.
             case TRADE -> maxInFlight + MIN_RESERVE;
             case CANCEL, ADMIN -> Math.max(maxInFlight, MIN_RESERVE);
             case HALT -> MIN_RESERVE;
         };
     }
 
-    /** A request that is admitted must be {@link #release}d once. */
+    /** Every admitted request must be {@link #release}d exactly once. */
     boolean tryAcquire(final PendingRequest request)
     {
         final Lane lane = request.requester.lane();

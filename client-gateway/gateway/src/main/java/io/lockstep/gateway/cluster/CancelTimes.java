@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The timestamps of the latest cancels, by the clocks of their clients. An order that reuses a cancelled order's id is
- * new if it was signed after the cancel, and a late retry if before. Only the client's own clock can tell which.
+ * Remembers the client timestamps of recent cancels. An order that reuses a cancelled order's id is new if it was
+ * signed after the cancel, and a late retry if it was signed before. Only the client's own clock can decide that.
  */
 final class CancelTimes
 {

@@ -23,14 +23,13 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The one thread that owns the session with the cluster and the read model. Requests come through a bounded queue;
- * outcomes and reads are handed back on this thread, which the callbacks must not block.
+ * The single thread that owns the cluster session and the read model. Requests arrive through a bounded queue. Their
+ * futures complete on this thread, so dependent stages must not block.
  * <p>
- * What a client has been told, it can read: the agent remembers the highest eventSeq that any outcome carried and runs
- * a read only when the model is there and at the boundary of a command.
+ * Read-your-writes: the agent tracks the highest eventSeq of any reply, and runs a read only once the model has reached
+ * that event and is at a command boundary.
  * <p>
- * Reads get a bounded share of each duty cycle, so a backlog of them delays neither commands, nor the session's
- * keep-alives, nor the events.
+ * Reads get a bounded share of each duty cycle, so a backlog of reads delays neither commands, keep-alives nor events.
  */
 public final class ClusterAgent implements Agent, ClusterPort
 {
@@ -38,7 +37,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     private static final int REQUEST_LIMIT = 64;
     private static final int LINK_POLL_LIMIT = 256;
     private static final long READ_BUDGET_NS = TimeUnit.MICROSECONDS.toNanos(100);
-    /** The wait of a cancel or a halt for room to be sent. Its recvWindow is usually over first. */
+    /** How long a cancel or a halt waits under back pressure. Its recvWindow usually expires first. */
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ADMIN_LINE = Long.MIN_VALUE;
     private static final long HALT_LINE = Long.MIN_VALUE + 1;
@@ -50,7 +49,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     private final CommandAnswers answers = new CommandAnswers(feed.model(), this::finish);
     private final ManyToOneConcurrentArrayQueue<PendingRequest> queue;
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
-    /** The lines of {@link #unsent} that had to wait in this round. */
+    /** The ordering keys that met back pressure in this pass over {@link #unsent}. */
     private final LongHashSet waitingLines = new LongHashSet();
     /** Reads that belong to an order or a cancel. They do not queue behind queries. */
     private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
@@ -69,14 +68,13 @@ public final class ClusterAgent implements Agent, ClusterPort
     private volatile long lastCycleNs;
 
     /**
-     * An agent; {@link #attach} it before it runs.
+     * Call {@link #attach} before running the agent.
      *
-     * @param maxInFlight   orders in flight at most, and as many queries.
-     * @param maxWaitNs     for the cluster's answer; with more to do, new commands are refused. 0 for any.
-     * @param sendTimeoutNs how long a command may wait for room to be sent, nanoseconds.
-     * @param readTimeoutNs how long a read may wait for the model, nanoseconds.
-     * @param clock         for timeouts.
-     * @param epochMicros   wall clock, microseconds since the epoch.
+     * @param maxInFlight the limit on orders in flight, and separately on queries.
+     * @param maxWaitNs the latency target, above which new commands are shed; 0 disables shedding.
+     * @param sendTimeoutNs how long a command may wait under back pressure.
+     * @param readTimeoutNs how long a read may wait for the model.
+     * @param epochMicros the wall clock, in microseconds since the epoch.
      */
     public ClusterAgent(
         final int maxInFlight,
@@ -102,33 +100,24 @@ public final class ClusterAgent implements Agent, ClusterPort
         feed.attach(eventFeed);
     }
 
-    /**
-     * Let somebody follow the read model.
-     *
-     * @param observer called on this agent's thread; to be given before it runs.
-     */
+    /** Sets the read model's observer, which is called on the agent's thread. Call this before the agent runs. */
     public void observe(final ModelObserver observer)
     {
         feed.observe(observer);
     }
 
-    /** Takes the answers of the cluster; to be called on the agent's thread, out of the link. */
+    /** Receives the cluster's replies. The link must call it on the agent's thread. */
     ExchangeListener listener()
     {
         return answers;
     }
 
-    /** Takes the events; to be called on the agent's thread. */
+    /** Receives the events. It must be called on the agent's thread. */
     ModelFeed feed()
     {
         return feed;
     }
 
-    /**
-     * Name for thread and logs.
-     *
-     * @return the name.
-     */
     public String roleName()
     {
         return "cluster-agent";
@@ -160,7 +149,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     /** How long the thread may sleep after a duty cycle without work. Requests and messages end the sleep. */
     long idleTimeoutNs()
     {
-        // A lock that the cycle has waited for may have consumed the permit of a request's unpark.
+        // The cycle may have blocked on a lock, which consumes the permit of a request's unpark.
         if (!queue.isEmpty())
         {
             return 0;
@@ -169,8 +158,8 @@ public final class ClusterAgent implements Agent, ClusterPort
     }
 
     /**
-     * One poll takes ten fragments. All users' answers share the session, so they must not trickle out behind one
-     * order's fills at the pace of the rest of the duty cycle.
+     * One poll reads ten fragments at most. All users share the session, so polling once per duty cycle would make
+     * their replies queue behind one large order's fills.
      */
     private int pollLink()
     {
@@ -264,17 +253,13 @@ public final class ClusterAgent implements Agent, ClusterPort
         return feed.referenceData();
     }
 
-    /**
-     * How long the cluster took to answer commands.
-     *
-     * @return the durations.
-     */
+    /** The latency of commands, from submission to the cluster's reply. */
     public Histogram commandDurations()
     {
         return commandDurations;
     }
 
-    /** The estimated heap of the read model. */
+    /** The estimated heap size of the read model. */
     public long modelBytes()
     {
         return feed.heapBytes();
@@ -352,7 +337,10 @@ public final class ClusterAgent implements Agent, ClusterPort
         return taken;
     }
 
-    /** An account that has too much under way waits for itself only, and its commands stay in order. */
+    /**
+     * Retries commands after back pressure. An account with too many in flight delays only its own, which stay in
+     * order.
+     */
     private int sendUnsent(final long nowNs)
     {
         final int before = unsent.size();
@@ -379,7 +367,10 @@ public final class ClusterAgent implements Agent, ClusterPort
         return isDone;
     }
 
-    /** The kill switch and the countdown are outside of the account's order window, so they do not wait for it. */
+    /**
+     * Commands with the same key are sent in order. The kill switch and the dead man's switch do not count towards the
+     * account's order window, so they have a key of their own.
+     */
     private static long lineOf(final PendingRequest request)
     {
         final long accountId = request.command.accountId();
@@ -403,7 +394,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         return true;
     }
 
-    /** Returns false when it has to wait for room. */
+    /** Returns false if the command met back pressure and must be retried. */
     private boolean send(final PendingRequest request, final long nowNs)
     {
         final long nowUs = epochMicros.getAsLong();
@@ -456,7 +447,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         while (!reads.isEmpty() && (0 == done || clock.nanoTime() - deadlineNs < 0))
         {
             final PendingRequest request = reads.peekFirst();
-            // The stream may rest inside of a command until another node is found: reads give up in time all the same.
+            // The stream may stall in the middle of a command during a fail-over. Reads must still time out.
             final boolean isReadable = feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
             if (!isReadable && null == feed.fault() && nowNs - request.submittedNs < readTimeoutNs)
             {
@@ -504,7 +495,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         }
         catch (final Throwable ex)
         {
-            // Of an error, too: the requests that are behind this one are not to wait for their clients' patience.
+            // Catch errors too: the requests behind this one must still be answered.
             LOGGER.error("a request's callback failed", ex);
         }
     }

@@ -12,111 +12,74 @@ import io.lockstep.sbe.common.RejectCode;
 import java.util.List;
 
 /**
- * What the gateway can ask the cluster to do: a request of the client, and what the gateway needs of it after it was
- * sent. Each command has a request of its own, which must not change once the command is submitted.
- * {@link OrderState#NONE} is a number that is not given.
+ * A command for the cluster: the call on the SBE client, and the fields that the gateway needs after sending it. A
+ * command owns its request object, which must not change after submission. {@link OrderState#NONE} marks an absent
+ * number.
  */
 public sealed interface ClusterCommand
 {
-    /** A request of the client that is ready to be sent. */
+    /** A call on the SBE client, with its arguments bound. */
     @FunctionalInterface
     interface Request
     {
         /**
-         * Send it.
+         * Sends the request and returns the client's result: a correlation id, or a negative number.
          *
-         * @param client to send it with.
-         * @return what the client's method returns.
-         * @throws IllegalArgumentException when the protocol cannot carry it.
+         * @throws IllegalArgumentException if the protocol cannot encode it.
          */
         long sendTo(ExchangeCommands client);
 
-        /**
-         * The same request, with who asks for it.
-         *
-         * @param requestedBy name of the key.
-         * @param reason      for people to read; may be null.
-         * @return the request.
-         */
+        /** Wraps the request with the API key that asked for it and an optional reason, for the audit record. */
         default Request by(final String requestedBy, final String reason)
         {
             return (client) -> client.attributed(requestedBy, reason, this::sendTo);
         }
     }
 
-    /** A command that is not about single orders. The exchange can record who asked for it. */
+    /** An admin or cashier command. The exchange can record who requested it. */
     sealed interface Change extends ClusterCommand permits MoveMoney, PlainCommand
     {
-        /**
-         * The same command, with who asks for it.
-         *
-         * @param requestedBy name of the key.
-         * @param reason      for people to read; may be null.
-         * @return the command.
-         */
+        /** Attributes the command to an API key, with a reason that may be null. */
         ClusterCommand by(String requestedBy, String reason);
     }
 
-    /**
-     * What is sent.
-     *
-     * @return the request.
-     */
     Request request();
 
     /**
-     * The account that it is about; commands of one account are sent in the order in which they came.
-     *
-     * @return its id, or {@link OrderState#NONE} for a command that is about no account.
+     * The account concerned, or {@link OrderState#NONE}. An account's commands are sent in the order of their arrival.
      */
     long accountId();
 
-    /**
-     * Name for the log.
-     *
-     * @return the name.
-     */
+    /** The command's name in logs. */
     default String name()
     {
         return getClass().getSimpleName();
     }
 
     /**
-     * Tells apart the commands that one request may send. It is part of their idempotency keys, so it is the same in
-     * every copy of the request.
-     *
-     * @return the name of the step; null for a query, which needs no key.
+     * Distinguishes the commands that one HTTP request may send. It is part of their idempotency keys, so it must be
+     * equal in every copy of the request. Null for a query, which needs no key.
      */
     default String step()
     {
         return name() + ' ' + accountId();
     }
 
-    /**
-     * What the client called it, for the log.
-     *
-     * @return the client's id, or null when it has none.
-     */
+    /** The client's id for the command, for logs; null if it has none. */
     default String requestId()
     {
         return null;
     }
 
-    /**
-     * The single order that it places.
-     *
-     * @return the order, or null when it places none or several.
-     */
+    /** The single order that the command places; null if it places none or several. */
     default NewOrder newOrder()
     {
         return null;
     }
 
     /**
-     * Whether the answer waits until the read model shows what the command did, because the answer or the next request
-     * needs it.
-     *
-     * @return true for reference data, fees, accounts and mass cancels.
+     * Whether the outcome is held back until the read model shows the command's effect, because the response or the
+     * next request needs it. True for reference data, fees, accounts and mass cancels.
      */
     default boolean awaitsModel()
     {
@@ -124,9 +87,7 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * Whether it is answered by reports on the order that it is about; else one result answers it.
-     *
-     * @return true for commands and questions on one order.
+     * Whether the command targets one order, so that the cluster replies with execution reports instead of one result.
      */
     default boolean isOfOneOrder()
     {
@@ -134,32 +95,23 @@ public sealed interface ClusterCommand
             this instanceof QueryOrder;
     }
 
-    /**
-     * Whether it places orders.
-     *
-     * @return true for a new order, a replacement and a list.
-     */
+    /** Whether the command places orders: a new order, a replacement or an order list. */
     default boolean isPlacement()
     {
         return null != newOrder() || this instanceof NewOrderList;
     }
 
-    /**
-     * Whether it is answered by a report on each order of a list.
-     *
-     * @return true for commands on lists.
-     */
+    /** Whether the command targets an order list, so that the cluster replies with a report per order. */
     default boolean isOfOrderList()
     {
         return this instanceof NewOrderList || this instanceof CancelOrderList;
     }
 
     /**
-     * A new order.
+     * Places an order.
      *
-     * @param terms         of the order.
-     * @param trailingDelta basis points at which it follows the price, or 0.
-     * @param mayReuseId    whether its id may be that of an order which the account has cancelled.
+     * @param trailingDelta the distance of a trailing stop in basis points, or 0.
+     * @param mayReuseId whether the client order id may be that of a cancelled order.
      */
     record NewOrder(OrderRequest terms, int trailingDelta, boolean mayReuseId) implements ClusterCommand
     {
@@ -200,10 +152,9 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * Orders that depend on each other, all or none.
+     * Places an order list atomically.
      *
-     * @param terms  of the list and its orders.
-     * @param orders the same orders one by one.
+     * @param orders the orders of {@code terms}, as single commands.
      */
     record NewOrderList(OrderListRequest terms, List<NewOrder> orders) implements ClusterCommand
     {
@@ -221,11 +172,8 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * An order to end and another to take its place, both or neither.
-     *
-     * @param orderId           of the order to end, or none.
-     * @param origClientOrderId of the order to end when the id is none.
-     * @param newOrder          to take its place.
+     * Cancels an order and places its replacement atomically. {@code origClientOrderId} identifies the old order if
+     * {@code orderId} is absent.
      */
     record ReplaceOrder(long orderId, String origClientOrderId, NewOrder newOrder) implements ClusterCommand
     {
@@ -250,14 +198,11 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * An order to shrink in place.
+     * Reduces an order's quantity, keeping its queue priority.
      *
-     * @param accountId         whose order.
-     * @param instrumentId      where.
-     * @param orderId           of the order, or none.
-     * @param origClientOrderId of the order when the id is none.
-     * @param quantity          whole quantity that it is to have.
-     * @param clientOrderId     that it is to have; null to keep the one that it has.
+     * @param origClientOrderId identifies the order if {@code orderId} is absent.
+     * @param quantity the new total quantity.
+     * @param clientOrderId the order's new client order id, or null to keep the current one.
      */
     record AmendOrder(
         long accountId,
@@ -283,14 +228,7 @@ public sealed interface ClusterCommand
         }
     }
 
-    /**
-     * A cancel.
-     *
-     * @param accountId         whose order.
-     * @param instrumentId      where.
-     * @param orderId           of the order, or none.
-     * @param origClientOrderId of the order when the id is none.
-     */
+    /** Cancels an order. {@code origClientOrderId} identifies it if {@code orderId} is absent. */
     record CancelOrder(long accountId, int instrumentId, long orderId, String origClientOrderId)
         implements ClusterCommand
     {
@@ -307,14 +245,7 @@ public sealed interface ClusterCommand
         }
     }
 
-    /**
-     * The open orders of a list to cancel.
-     *
-     * @param accountId    whose list.
-     * @param instrumentId where.
-     * @param orderListId  of the list, or none.
-     * @param clientListId of the list when the id is none.
-     */
+    /** Cancels the open orders of a list. {@code clientListId} identifies the list if {@code orderListId} is absent. */
     record CancelOrderList(long accountId, int instrumentId, long orderListId, String clientListId)
         implements ClusterCommand
     {
@@ -326,15 +257,13 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * All open orders of an account in an instrument to cancel.
+     * Cancels all open orders of an account in one instrument.
      *
-     * @param accountId    whose orders.
-     * @param instrumentId where.
-     * @param collector    gets the orders; it is complete with the outcome, unless the read model has stalled.
+     * @param collector receives the cancelled orders. It is complete when the outcome arrives, unless the read model
+     *     has stalled.
      */
     record MassCancel(long accountId, int instrumentId, CancelCollector collector) implements ClusterCommand
     {
-        /** With a collector of its own. */
         public MassCancel(final long accountId, final int instrumentId)
         {
             this(accountId, instrumentId, new CancelCollector());
@@ -354,12 +283,8 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * Ask the cluster itself for an order that the read model no longer holds.
-     *
-     * @param accountId     whose order.
-     * @param instrumentId  where.
-     * @param orderId       of the order, or none.
-     * @param clientOrderId of the order when the id is none.
+     * Queries the cluster itself for an order, such as one that the read model has evicted. {@code clientOrderId}
+     * identifies the order if {@code orderId} is absent.
      */
     record QueryOrder(long accountId, int instrumentId, long orderId, String clientOrderId) implements ClusterCommand
     {
@@ -377,11 +302,11 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * A reject that the gateway has decided. It becomes the request's verdict, unless that has one.
+     * Records a reject that the gateway has decided. It becomes the request's verdict, unless the request has one
+     * already.
      *
-     * @param accountId whose request.
-     * @param key       of the command that is not sent.
-     * @param code      for later copies.
+     * @param key the idempotency key of the command that is not sent.
+     * @param code the reject code for later copies of the request.
      */
     record RejectRequest(long accountId, RequestKey key, RejectCode code) implements ClusterCommand
     {
@@ -399,15 +324,13 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * Money to move, to hold or to give back. A refusal names all but the request.
+     * Transfers, holds or releases funds. The fields other than {@code request} serve to explain a reject.
      *
-     * @param name        for the log.
-     * @param accountId   whose money.
-     * @param toAccountId who receives it, or none.
-     * @param assetId     of what; 0 when the id of a hold stands for it.
-     * @param amount      minor units, without a sign.
-     * @param requestId   unique per account.
-     * @param request     that moves it.
+     * @param name the command's name in logs.
+     * @param toAccountId the receiving account, or {@link OrderState#NONE}.
+     * @param assetId 0 if the id of a hold implies the asset.
+     * @param amount in minor units, without a sign.
+     * @param requestId unique per account.
      */
     record MoveMoney(
         String name, long accountId, long toAccountId, int assetId, long amount, String requestId, Request request)
@@ -422,12 +345,10 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * A command of which nothing is needed but its result.
+     * A command of which the gateway needs only the result.
      *
-     * @param name        for the log.
-     * @param accountId   that it is about, or none.
-     * @param awaitsModel whether its answer waits for the read model.
-     * @param request     that does it.
+     * @param name the command's name in logs.
+     * @param accountId the account concerned, or {@link OrderState#NONE}.
      */
     record PlainCommand(String name, long accountId, boolean awaitsModel, Request request) implements Change
     {

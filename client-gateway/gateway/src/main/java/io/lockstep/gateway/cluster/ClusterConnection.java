@@ -20,10 +20,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/**
- * The media driver of this process and, over it, the agent with its session and its event tail, running. Close stops
- * all of them.
- */
+/** Starts and owns the embedded media driver and the cluster agent's thread, with its session and its event tail. */
 public final class ClusterConnection implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterConnection.class);
@@ -35,11 +32,9 @@ public final class ClusterConnection implements AutoCloseable
     private boolean isClosed;
 
     /**
-     * Start; sessions are opened by and by, so this does not wait for the cluster.
+     * Does not wait for the cluster: the sessions open in the background.
      *
-     * @param settings     where the cluster is and who asks.
-     * @param agent        to run.
-     * @param idleStrategy picks the agent's, given the one that sleeps until there is work.
+     * @param idleStrategy chooses the agent's idle strategy, given the one that blocks until there is work.
      */
     public ClusterConnection(
         final Settings settings, final ClusterAgent agent, final UnaryOperator<IdleStrategy> idleStrategy)
@@ -68,7 +63,7 @@ public final class ClusterConnection implements AutoCloseable
                 .errorHandler(errorHandler)
                 .replyTimeoutNs(TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()))
                 .connectTimeoutNs(0)
-                // Every lane and the probe fit, so a full table never holds a cancel back.
+                // Room for every lane and the probe, so that a full table never delays a cancel.
                 .maxInFlight(Math.min(
                     AdmissionControl.totalCapacity(settings.maxInFlight()) + 1, MAX_CLIENT_IN_FLIGHT)));
             final ExchangeClient session = client;
@@ -100,16 +95,14 @@ public final class ClusterConnection implements AutoCloseable
     }
 
     /**
-     * Where the cluster is and who asks.
+     * The cluster's addresses and the gateway's credentials.
      *
-     * @param ingress        0=host:port,1=host:port,…
-     * @param archives       host:port,host:port,…
-     * @param keyFile        of the principal.
-     * @param egressHost     of this process, that the nodes can reach.
-     * @param aeronDirectory of the media driver; empty for a new one.
-     * @param replyTimeoutMs wait for an answer.
-     * @param maxInFlight    commands under way at most.
-     * @param modelFile      that keeps the read model for the next start.
+     * @param ingress {@code 0=host:port,1=host:port,…}
+     * @param archives {@code host:port,host:port,…}
+     * @param keyFile holds the principal's key.
+     * @param egressHost an address of this process that the nodes can reach.
+     * @param aeronDirectory of the media driver; empty to generate a new one.
+     * @param modelFile persists the read model for the next start.
      */
     public record Settings(
         String ingress,
@@ -138,21 +131,12 @@ public final class ClusterConnection implements AutoCloseable
         }
     }
 
-    /**
-     * Where the media driver has its files.
-     *
-     * @return the folder.
-     */
     public String aeronDirectoryName()
     {
         return driver.aeronDirectoryName();
     }
 
-    /**
-     * Add the media driver's counters.
-     *
-     * @param scrape to add them to.
-     */
+    /** Adds the media driver's counters to a scrape. */
     public synchronized void addCounters(final Scrape scrape)
     {
         if (!isClosed)
@@ -161,7 +145,7 @@ public final class ClusterConnection implements AutoCloseable
         }
     }
 
-    /** Afterwards no counter is read, for their memory is gone. */
+    /** Stops scrapes from reading the counters, whose memory is about to be unmapped. */
     private synchronized void endCounters()
     {
         isClosed = true;

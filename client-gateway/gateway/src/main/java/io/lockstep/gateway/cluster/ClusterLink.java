@@ -2,30 +2,29 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.RequestKey;
 
-/** The session with the cluster, as the agent drives it: single-threaded, never blocking. */
+/** The cluster session as the agent uses it: single-threaded and non-blocking. */
 interface ClusterLink extends AutoCloseable
 {
-    /** Not sent: try again in a moment. */
+    /** Nothing was sent; retry shortly. */
     long BACK_PRESSURED = -1;
 
-    /** One duty cycle; answers go to the listener that the link was made with. */
+    /** Runs one duty cycle. Replies go to the listener that the link was created with. */
     int poll();
 
     /** Whether there is a session with a leader. */
     boolean isConnected();
 
     /**
-     * Send a command.
+     * Sends a command.
      *
      * @param key its idempotency key, or null.
-     * @return its correlation id, or a negative number when nothing was sent.
-     * @throws IllegalArgumentException when the protocol cannot carry it.
+     * @return its correlation id, or a negative number if nothing was sent.
+     * @throws IllegalArgumentException if the protocol cannot encode it.
      */
     long send(ClusterCommand command, RequestKey key);
 
-    /** Ask for a balance, to learn how far the cluster is; as {@link #send}. */
+    /** Sends a balance query, whose reply reveals the cluster's current eventSeq. Returns as {@link #send} does. */
     long probe();
 
-    /** Give the session up. */
     void close();
 }

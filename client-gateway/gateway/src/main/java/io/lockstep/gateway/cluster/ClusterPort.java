@@ -6,7 +6,7 @@ import io.lockstep.projection.ReferenceData;
 
 import java.util.function.Consumer;
 
-/** What request handlers need of the cluster. Any thread may call; nothing blocks. */
+/** The request handlers' access to the cluster and the read model. Thread-safe and non-blocking. */
 public interface ClusterPort
 {
     /**
@@ -23,11 +23,10 @@ public interface ClusterPort
         Requester requester, ClusterCommand command, RequestKey key, long expiresAtUs, Consumer<Outcome> listener);
 
     /**
-     * When a client signed the request that cancelled an order, by the client's own clock. Call it inside a read.
+     * The client's timestamp on the request that cancelled an order. Call it only inside a read.
      *
-     * @param accountId     whose order.
      * @param clusterTimeNs when the order was cancelled.
-     * @return nanoseconds since the epoch; the cluster time when this gateway does not know the request.
+     * @return nanoseconds since the epoch; {@code clusterTimeNs} if this gateway does not know the request.
      */
     default long cancelSignedAtNs(final long accountId, final long clusterTimeNs)
     {
@@ -43,42 +42,23 @@ public interface ClusterPort
     boolean read(ModelQuery query);
 
     /**
-     * Whether the model holds everything that any outcome up to now has told of. Then an answer that was made of it
-     * earlier is good without a {@link #read}, if what it is about has not changed.
-     *
-     * @return true if it does.
+     * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid
+     * without a {@link #read}, provided that its subject has not changed.
      */
     default boolean isUpToDate()
     {
         return false;
     }
 
-    /**
-     * Assets and instruments now.
-     *
-     * @return immutable.
-     */
+    /** An immutable snapshot of the current assets and instruments. */
     ReferenceData referenceData();
 
-    /**
-     * Limits on new orders, and what counts towards them.
-     *
-     * @return them, as they are whenever they are read.
-     */
+    /** A live view of the exchange's order rate limits and counts. */
     OrderRates orderRates();
 
-    /**
-     * How it is.
-     *
-     * @return immutable.
-     */
     ClusterStatus status();
 
-    /**
-     * Whether new orders are refused, because those under way wait long already.
-     *
-     * @return true while it is so.
-     */
+    /** Whether admission control is shedding new orders, because those in flight take too long. */
     default boolean isBusy()
     {
         return false;

@@ -19,13 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/**
- * The snapshots that the nodes have taken, read from their archives. Each call blocks. One thread.
- */
+/** Fetches the nodes' latest snapshot from their Aeron Archives. Calls block. Not thread-safe. */
 final class ClusterSnapshots
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSnapshots.class);
-    /** Of Aeron Cluster, for the snapshots of services. */
+    /** The channel alias under which Aeron Cluster records service snapshots. */
     private static final String CHANNEL = "alias=snapshot";
     private static final int STREAM_ID = 106;
     private static final int FRAGMENT_LIMIT = 256;
@@ -48,12 +46,12 @@ final class ClusterSnapshots
     }
 
     /**
-     * The newest snapshot, of the first node that answers.
+     * The latest snapshot of the first node that responds.
      *
-     * @param minEventSeq that a snapshot must have to be of use.
-     * @param isStopped   asked again and again while no node answers.
-     * @return null when there is none.
-     * @throws IllegalArgumentException when no model can be made of it.
+     * @param minEventSeq older snapshots are ignored.
+     * @param isStopped polled while no node responds.
+     * @return null if there is no such snapshot.
+     * @throws IllegalArgumentException if no model can be built from the snapshot.
      */
     SnapshotModel newest(final long minEventSeq, final BooleanSupplier isStopped)
     {
@@ -98,7 +96,7 @@ final class ClusterSnapshots
                     recordings.add(new Recording(recordingId, startPosition, stopPosition));
                 }
             });
-        // Recordings of snapshots that did not come to their end are left out, as nodes do.
+        // Skip incomplete snapshots, as the nodes do.
         for (int i = recordings.size() - 1; i >= 0; i--)
         {
             final SnapshotModel snapshot = read(archive, recordings.get(i), minEventSeq);
@@ -114,7 +112,7 @@ final class ClusterSnapshots
         return null;
     }
 
-    /** Reads no further than it must to see that the snapshot is too old. */
+    /** Stops reading as soon as the snapshot turns out to be too old. */
     private SnapshotModel read(final AeronArchive archive, final Recording recording, final long minEventSeq)
     {
         final SnapshotModel snapshot = new SnapshotModel();
@@ -138,7 +136,7 @@ final class ClusterSnapshots
             {
                 final int fragments = subscription.poll((buffer, offset, length, frame) ->
                 {
-                    // Aeron Cluster has records of its own before those of the core.
+                    // Aeron Cluster writes records of its own before those of the core.
                     if (SnapshotBeginDecoder.SCHEMA_ID == header.wrap(buffer, offset).schemaId())
                     {
                         snapshot.onRecord(buffer, offset);

@@ -1,16 +1,15 @@
 package io.lockstep.gateway.cluster;
 
 /**
- * How the way to the cluster is. Immutable.
+ * The health of the cluster session and the read model.
  *
- * @param isAlive     the cluster's thread is going round.
- * @param isConnected there is a session with a leader.
- * @param notReady    why requests cannot be served; null when they can.
- * @param eventSeq    last event in the read model.
- * @param ageMs       for how long the model has been behind what the cluster has told; 0 when it is not.
- * @param inFlight    requests under way.
- * @param versionGaps balance changes that the model missed; anything but 0 is a fault.
- * @param neededSeq   first event that the gateway reads when it starts again.
+ * @param isAlive whether the cluster agent's duty cycle is running.
+ * @param isConnected whether there is a session with a leader.
+ * @param notReady the reason why requests cannot be served, or null if they can.
+ * @param eventSeq the last event in the read model.
+ * @param ageMs how long the model has lagged behind the cluster's replies; 0 if it is current.
+ * @param versionGaps balance changes that the model has missed; any value but 0 is a bug.
+ * @param neededSeq the first event that the gateway must read after a restart.
  */
 public record ClusterStatus(
     boolean isAlive,

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * What the cluster answers, put together to outcomes; and the probe that tells how far the cluster is. Lives on the
- * agent's thread.
+ * Assembles the cluster's reply messages into one {@link Outcome} per command. It also runs the probe that learns the
+ * cluster's current eventSeq. Confined to the agent's thread.
  */
 final class CommandAnswers implements ExchangeListener
 {
@@ -57,7 +57,7 @@ final class CommandAnswers implements ExchangeListener
         };
     }
 
-    /** A command was sent. */
+    /** Registers a command that has been sent. */
     void await(final long correlationId, final PendingRequest request)
     {
         request.seenEventSeq = Math.max(seenEventSeq, model.eventSeq());
@@ -68,7 +68,7 @@ final class CommandAnswers implements ExchangeListener
         }
     }
 
-    /** Ask how far the cluster is, when there is a reason to. */
+    /** Sends the probe if one is due: at start-up, after a reconnect, or after the last probe was lost. */
     void probe(final ClusterLink link)
     {
         if (isProbeDue)
@@ -92,13 +92,13 @@ final class CommandAnswers implements ExchangeListener
         return isProbed;
     }
 
-    /** The highest event that any answer told of. Any thread may ask. */
+    /** The highest eventSeq in any reply so far. Thread-safe. */
     long seenEventSeq()
     {
         return seenEventSeq;
     }
 
-    /** Finish what waited for the model, now that it is at an event. */
+    /** Completes the commands that waited for the model to reach their eventSeq, or that have timed out. */
     int finishWaiting(final long modelEventSeq, final long nowNs, final long readTimeoutNs)
     {
         if (waitingForModel.isEmpty() || model.eventSeq() != progressEventSeq)
@@ -110,8 +110,9 @@ final class CommandAnswers implements ExchangeListener
         while (!waitingForModel.isEmpty())
         {
             final PendingRequest request = waitingForModel.peekFirst();
-            // The command is applied whether or not the model shows it in time, so that is what is answered.
-            // A long mass cancel takes the model longer than the timeout, so it waits while the model advances.
+            // The command is applied even if the model does not show it in time, so a timeout still reports success.
+            // The model may need longer than the timeout for a large mass cancel, so that waits while the model
+            // advances.
             final long sinceNs =
                 request.command instanceof ClusterCommand.MassCancel ? progressNs : request.submittedNs;
             if (request.outcome.eventSeq() > modelEventSeq && nowNs - sinceNs < readTimeoutNs)
@@ -128,8 +129,8 @@ final class CommandAnswers implements ExchangeListener
     }
 
     /**
-     * Without an idempotency key, a cancel that the client resends is answered as a duplicate of itself. It is none
-     * if the order was still open when it was first sent.
+     * Without an idempotency key, a cancel that the SBE client resends is reported as a duplicate of itself. It is not
+     * a duplicate if the order was still open when the cancel was first sent.
      */
     private boolean isOwnCancel(final PendingRequest request)
     {
@@ -138,7 +139,7 @@ final class CommandAnswers implements ExchangeListener
             model.account(cancel.accountId()).hasChangedAfter(request.outcome.order().orderId(), request.seenEventSeq);
     }
 
-    /** Nothing more will be answered. */
+    /** Completes all pending commands at shutdown. Those without a reply get an unknown outcome. */
     void abandon(final String detail)
     {
         final List<PendingRequest> open = new ArrayList<>(pending.values());
@@ -178,14 +179,15 @@ final class CommandAnswers implements ExchangeListener
     {
         final ClusterCommand.NewOrder placed = request.command.newOrder();
         final boolean isStatus = ExecType.STATUS == report.execType();
-        // Other reports of the command may be of orders that it traded against. A repeat's order may be renamed.
+        // The command's other reports may be about its counterparties' orders. A duplicate's order may have been
+        // renamed.
         if (null == placed || isStatus || placed.requestId().equals(report.clientOrderId()))
         {
             final boolean isNew = request.command instanceof ClusterCommand.NewOrder && !isStatus;
             request.order = OrderReport.of(report, placed, isNew ? null : model.order(report.orderId()));
             if (isStatus)
             {
-                // They are those of an answer that broke off.
+                // The fills so far came from a reply that was interrupted.
                 request.fills.clear();
             }
             else if (ExecType.TRADE == report.execType())
@@ -199,7 +201,7 @@ final class CommandAnswers implements ExchangeListener
     {
         if (null == request.order)
         {
-            // The first order gives its list the id. The model has the others.
+            // The list has the id of its first order. The other orders are read from the model.
             request.order = OrderReport.of(report, null, model.order(report.orderId()));
         }
         if (ExecType.TRADE == report.execType() && Bool.FALSE == report.isMaker() &&
@@ -215,7 +217,7 @@ final class CommandAnswers implements ExchangeListener
             report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(), report.feeAssetId());
     }
 
-    /** A repeat has the times of the command that had the effect. */
+    /** A duplicate carries the times of the command that had the effect. */
     private static Outcome outcomeOf(final PendingRequest request, final ExecutionReportDecoder last)
     {
         final FirstCopy first = request.firstCopy;
@@ -228,7 +230,7 @@ final class CommandAnswers implements ExchangeListener
             isReplay(first), null);
     }
 
-    /** A resend by this gateway is no repeat to the client, which has sent its request once. */
+    /** A resend by this gateway is not a duplicate for the client, which sent its request once. */
     private static boolean isDuplicate(final FirstCopy first, final boolean isRepeat)
     {
         return null != first && first.isOwn() ? first.isDuplicate() : isRepeat;

@@ -7,8 +7,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One line for each command, with the ids by which its events are found in the bridge's log and in the stores. The
- * log's configuration switches it on.
+ * Logs one line per command, with the ids that locate its events in the bridge's log and in the stores. The Logback
+ * configuration enables it.
  */
 final class CommandLog
 {

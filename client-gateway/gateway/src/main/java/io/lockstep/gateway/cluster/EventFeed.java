@@ -1,17 +1,17 @@
 package io.lockstep.gateway.cluster;
 
-/** Where events come from, as the agent drives it: single-threaded, never blocking for long. */
+/** A source of events, polled by the agent: single-threaded and never blocking for long. */
 interface EventFeed extends AutoCloseable
 {
-    /** Deliver events; a throwable ends the feed for good. */
+    /** Delivers events. An exception ends the feed permanently. */
     int poll(int eventLimit);
 
-    /** What the model began with is of another history: begin with something else. */
+    /** Discards the model's start point, which belongs to another history, and looks for another one. */
     default void refuse(final String reason)
     {
     }
 
-    /** To be called between commands, while the model is up to date. */
+    /** Called between commands, while the model is up to date. */
     default int onCycle(final long nowNs)
     {
         return 0;
@@ -23,12 +23,11 @@ interface EventFeed extends AutoCloseable
         return false;
     }
 
-    /** The first event that a gateway reads when it starts again; 0 when that is not known. */
+    /** The first event that the gateway must read after a restart; 0 if unknown. */
     default long neededEventSeq()
     {
         return 0;
     }
 
-    /** Give it up. */
     void close();
 }

@@ -3,10 +3,10 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.RequestKey;
 
-/** The session with the cluster, over {@link ExchangeClient}. Single-threaded. */
+/** Implements {@link ClusterLink} with the SBE client, {@link ExchangeClient}. Single-threaded. */
 final class ExchangeClientLink implements ClusterLink
 {
-    /** Exists from genesis, so asking for it tells how far the cluster is. */
+    /** This account exists from genesis, so the probe can always query it. */
     private static final long REVENUE_ACCOUNT_ID = 1;
 
     private final ExchangeClient client;

@@ -1,13 +1,12 @@
 package io.lockstep.gateway.cluster;
 
 /**
- * A fill that a command brought about. Immutable.
+ * A fill that a command caused.
  *
- * @param tradeId    of the fill.
- * @param price      mantissa of the instrument.
- * @param quantity   mantissa of the instrument.
- * @param fee        minor units of the fee asset; negative is a rebate.
- * @param feeAssetId that the fee was taken from; not positive when there was none.
+ * @param price a mantissa in the instrument's price scale.
+ * @param quantity a mantissa in the instrument's quantity scale.
+ * @param fee in minor units of the fee asset; negative for a rebate.
+ * @param feeAssetId not positive if there was no fee.
  */
 public record FillReport(long tradeId, long price, long quantity, long fee, int feeAssetId)
 {

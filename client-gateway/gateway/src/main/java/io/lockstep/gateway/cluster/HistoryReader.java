@@ -9,27 +9,25 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Reads the events before a snapshot, while the gateway already serves what the snapshot has. When it has nearly come
- * up with the gateway's model, its own model is ready to take that one's place. It runs on a thread of its own, half of
- * the time at most.
+ * Backfills history: it replays the events before a snapshot into a second model, while the gateway already serves from
+ * the snapshot. Once the second model has nearly caught up, it can replace the first. Runs on its own thread, at half a
+ * core at most.
  */
 final class HistoryReader implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(HistoryReader.class);
     private static final int EVENT_LIMIT = 256;
-    /** So many events the gateway's thread reads in a few milliseconds. */
+    /** The agent's thread can read this many events in a few milliseconds. */
     private static final long NEAR = 500;
     private static final long PAUSE_NS = 1_000_000;
     private static final int ROUNDS_PER_LOOK = 100;
 
-    /** How it is. */
     enum State
     {
-        /** It reads. */
         READING,
-        /** The rest is for the gateway's thread. */
+        /** Nearly caught up; the agent's thread reads the rest. */
         NEAR,
-        /** What is older cannot be read. */
+        /** The older events cannot be read. */
         FAILED
     }
 
@@ -42,10 +40,9 @@ final class HistoryReader implements AutoCloseable
     private volatile boolean isClosed;
 
     /**
-     * @param model           to read on.
-     * @param tail            that delivers to the model.
-     * @param gatewayEventSeq last event of the gateway's model.
-     * @param fitsHeap        whether a second model of so many bytes fits beside the gateway's.
+     * @param model the second model, which {@code tail} feeds.
+     * @param gatewayEventSeq supplies the last event of the gateway's model.
+     * @param fitsHeap whether a second model of the given bytes fits beside the gateway's.
      */
     HistoryReader(
         final ReadModel model, final EventFeed tail, final LongSupplier gatewayEventSeq, final LongPredicate fitsHeap)
@@ -63,7 +60,7 @@ final class HistoryReader implements AutoCloseable
         return state;
     }
 
-    /** Read on, for who has seen that it is {@link State#NEAR}. */
+    /** Reads further events on the caller's thread. Call it only after seeing {@link State#NEAR}. */
     int poll(final int eventLimit)
     {
         try

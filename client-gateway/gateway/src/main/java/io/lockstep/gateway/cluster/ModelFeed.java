@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The read model and how far it is: fed by the event stream on the agent's thread, its progress visible to all. It must
- * not skip what it could not take: then it stops, and the gateway says that it is not ready.
+ * Applies the event stream to the read model on the agent's thread, and publishes its progress to other threads. It
+ * never skips an event: if one cannot be applied, the feed stops and the gateway reports not ready.
  */
 final class ModelFeed implements EventHandler
 {
@@ -24,7 +24,7 @@ final class ModelFeed implements EventHandler
     private ModelObserver observer = ModelObserver.NONE;
     private boolean isObserved;
     private EventFeed feed;
-    /** Where the last event begins in the stream, and the hash before it. */
+    /** The stream position and the chain hash before the last event. */
     private long before;
     private long beforeHash;
     private long after;
@@ -71,8 +71,8 @@ final class ModelFeed implements EventHandler
     }
 
     /**
-     * Begin with what is known already, and take the events after a checkpoint. A known event that comes again proves
-     * that both are of one history.
+     * Starts from a restored model and expects the events after the checkpoint. An event that the model already has and
+     * that arrives again proves that both share one history.
      */
     void begin(final ReadModel known, final Checkpoint checkpoint)
     {
@@ -87,7 +87,7 @@ final class ModelFeed implements EventHandler
         publish();
     }
 
-    /** Go on with a model that is at the same event, and knows more of the past. */
+    /** Switches to a model that is at the same event and has more history. */
     void take(final ModelFeed other)
     {
         model.take(other.model);
@@ -95,20 +95,20 @@ final class ModelFeed implements EventHandler
         beforeHash = other.beforeHash;
     }
 
-    /** Whether the model is as it should be, so that a start may begin with it. */
+    /** Whether the model is consistent, so that it may be saved for the next start. */
     boolean isSound()
     {
         return hasCaughtUp && null == fault && 0 == model.versionGapCount() && model.isAtCommandBoundary();
     }
 
-    /** Before the last event that the model has; null while no event was read. */
+    /** The checkpoint before the model's last event; null until an event has been read. */
     Checkpoint checkpointBefore()
     {
         return readEventSeq == model.eventSeq() && (before > 0 || 1 == readEventSeq) ?
             new Checkpoint(readEventSeq - 1, before, beforeHash) : null;
     }
 
-    /** Of the last event. */
+    /** The chain hash after the last event. */
     long chainHash()
     {
         return afterHash;
@@ -144,7 +144,10 @@ final class ModelFeed implements EventHandler
         }
     }
 
-    /** Compare with the last event that the cluster told of; it counts as caught up once it was there. */
+    /**
+     * Tracks the model's lag behind the highest eventSeq in the cluster's replies. The model has caught up once it has
+     * reached that event for the first time.
+     */
     void track(final long nowNs, final long seenEventSeq, final boolean isProbed)
     {
         if (null == fault && isProbed && !hasCaughtUp && seenEventSeq < begunEventSeq)
@@ -215,7 +218,7 @@ final class ModelFeed implements EventHandler
         return model;
     }
 
-    /** The last event of the last whole command. */
+    /** The last event of the last complete command. */
     long eventSeq()
     {
         return eventSeq;
@@ -231,7 +234,7 @@ final class ModelFeed implements EventHandler
         return hasCaughtUp;
     }
 
-    /** Why it has stopped; null while it has not. */
+    /** The reason why the feed has stopped, or null while it runs. */
     String fault()
     {
         return fault;
@@ -248,13 +251,13 @@ final class ModelFeed implements EventHandler
         return versionGaps;
     }
 
-    /** Since when it lacks what the cluster told of; 0 when it does not. */
+    /** When the model began to lag behind the cluster's replies; 0 if it is current. */
     long behindSinceNs()
     {
         return behindSinceNs;
     }
 
-    /** The first event that a gateway reads when it starts again. */
+    /** The first event that the gateway must read after a restart. */
     long neededEventSeq()
     {
         return feed.neededEventSeq();

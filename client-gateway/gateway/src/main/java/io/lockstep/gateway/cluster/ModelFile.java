@@ -21,12 +21,12 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * The read model in a file, so that a gateway need not read all events when it starts. It can always be made again, and
- * is good for every gateway of the exchange. Each part stands between its length and its checksum.
+ * The file format of a saved read model, which spares the gateway a full replay at start-up. The file can always be
+ * rebuilt, and suits any gateway of the same exchange. Each part is framed by its length and its checksum.
  */
 final class ModelFile
 {
-    /** Spells LOCKSTEP. */
+    /** The ASCII bytes of "LOCKSTEP". */
     private static final long MAGIC = 0x4C4F434B53544550L;
     private static final int BUFFER_LENGTH = 256 * 1024;
 
@@ -35,18 +35,17 @@ final class ModelFile
     }
 
     /**
-     * What a file has.
+     * A loaded file. Its parts are written while events arrive, so they may be at different events.
      *
-     * @param model      to read on.
-     * @param checkpoint before the last event that all of the model has, which is to be read again.
-     * @param last       event that a part of the model has already.
-     * @param lastHash   of that event, unsigned; another says that the file is of another history.
+     * @param checkpoint precedes the last event that all parts include; that event is read again.
+     * @param last the latest event that any part includes.
+     * @param lastHash the unsigned chain hash of that event. A mismatch means that the file is from another history.
      */
     record Content(ReadModel model, Checkpoint checkpoint, long last, long lastHash)
     {
     }
 
-    /** Read a whole file. What is wrong with it is an {@link IOException} or an {@link IllegalArgumentException}. */
+    /** Reads a whole file. A corrupt file throws an {@link IOException} or an {@link IllegalArgumentException}. */
     static Content read(final Path file) throws IOException
     {
         try (DataInputStream input = new DataInputStream(
@@ -106,7 +105,7 @@ final class ModelFile
         return (int)checksum.getValue();
     }
 
-    /** A file that is being written. It takes the place of the last one when it is whole and on disk. */
+    /** A temporary file being written. It replaces the previous file atomically once it is complete and fsynced. */
     static final class Output implements AutoCloseable
     {
         private final Path file;
@@ -137,7 +136,7 @@ final class ModelFile
             output.writeInt(checksum(part.array(), part.length()));
         }
 
-        /** All parts are written; the hash is of the last event that any of them has. */
+        /** Completes the file. The hash is that of the latest event in any part. */
         void finish(final long lastHash) throws IOException
         {
             output.writeLong(lastHash);
@@ -147,7 +146,7 @@ final class ModelFile
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
 
-        /** Gives up what is not finished. */
+        /** Deletes the temporary file if it is unfinished. */
         @Override
         public void close() throws IOException
         {

@@ -16,17 +16,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * Finds what the read model begins with, on a thread of its own: the gateway's file, or a snapshot of the nodes when
- * that saves many events, or the first event.
+ * Chooses and loads the read model's start point on a background thread: the gateway's own file, a node's snapshot if
+ * that saves many events, or else the first event.
  */
 final class ModelLoader implements AutoCloseable
 {
-    /** Reading so many events takes some seconds; a model that has read them knows more than a snapshot. */
+    /** Replaying this many events takes a few seconds, and yields more history than a snapshot has. */
     static final long MAX_EVENTS_TO_READ = 250_000;
     private static final int HEAP_PER_FILE_BYTE = 2;
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelLoader.class);
 
-    /** Where snapshots come from. */
+    /** The source of the nodes' snapshots. */
     interface Snapshots
     {
         /** As {@link ClusterSnapshots#newest}. */
@@ -42,11 +42,7 @@ final class ModelLoader implements AutoCloseable
     private Thread thread;
     private volatile boolean isClosed;
 
-    /**
-     * @param file            of the gateway.
-     * @param snapshots       of the nodes.
-     * @param maxEventsToRead when a snapshot saves no more than these, it is not used.
-     */
+    /** @param maxEventsToRead a snapshot is used only if it saves replaying more events than this. */
     ModelLoader(final Path file, final Snapshots snapshots, final long maxEventsToRead)
     {
         this(file, snapshots, maxEventsToRead, Runtime.getRuntime().maxMemory());
@@ -68,13 +64,13 @@ final class ModelLoader implements AutoCloseable
         thread.start();
     }
 
-    /** What was found; null while it is being looked for, and after it was taken. */
+    /** Takes the start point; null while it is still loading, and after it has been taken. */
     ModelStart poll()
     {
         return found.getAndSet(null);
     }
 
-    /** Look for something else. Returns false when there is nothing. */
+    /** Rules out the start point's source and looks for another. Returns false if no source is left. */
     boolean refuse(final ModelStart start, final String reason)
     {
         LOGGER.warn("the read model cannot begin with {}: {}", textOf(start), reason);
@@ -96,7 +92,7 @@ final class ModelLoader implements AutoCloseable
         }
     }
 
-    /** Whether the heap holds models of this size in total. */
+    /** Whether the heap can hold models of this total size. */
     boolean fitsHeap(final long modelBytes)
     {
         return HeapEstimate.neededBytes(modelBytes) <= maxHeapBytes;

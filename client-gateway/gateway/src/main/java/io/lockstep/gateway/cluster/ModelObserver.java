@@ -5,46 +5,33 @@ import io.lockstep.gateway.model.ReadModel;
 
 import java.util.concurrent.TimeUnit;
 
-/** Follows the read model on its own thread, once it has caught up with the cluster. It must not block. */
+/** Observes the read model on the agent's thread, once it has caught up with the cluster. It must not block. */
 public interface ModelObserver extends ModelListener
 {
-    /** The sleep while work waits for room, or for a thread that does not signal. */
+    /** The sleep while work waits for buffer space, or for a thread that does not signal. */
     long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(250);
 
-    /** Follows nothing. */
     ModelObserver NONE = new ModelObserver()
     {
     };
 
-    /**
-     * The model has caught up. What changes in it from here on is told.
-     *
-     * @param model to read between commands.
-     * @param nowNs by the clock of {@link #onCycle}.
-     */
+    /** The model has caught up, and every later change is reported. The model may be read between commands only. */
     default void onReady(final ReadModel model, final long nowNs)
     {
     }
 
-    /**
-     * Called again and again, between commands.
-     *
-     * @param nowNs nanoseconds of a clock that never steps back.
-     */
+    /** Called in every duty cycle, between commands. {@code nowNs} is from a monotonic clock. */
     default void onCycle(final long nowNs)
     {
     }
 
-    /**
-     * @param nowNs of the last {@link #onCycle}.
-     * @return the time until it needs the next one, unless events come first.
-     */
+    /** The time from the last {@link #onCycle} until the next one is needed, unless events arrive first. */
     default long idleTimeoutNs(final long nowNs)
     {
         return Long.MAX_VALUE;
     }
 
-    /** Called in place of {@link #onCycle} once the model has stopped for good, also before it was ready. */
+    /** Called instead of {@link #onCycle} once the model has stopped permanently, even if it was never ready. */
     default void onStopped(final long nowNs)
     {
     }

@@ -14,17 +14,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes the read model to its file once a minute, if it has changed, and when the gateway stops. The agent's thread
- * makes one part in each cycle, and another thread writes it.
+ * Saves the read model to its file once a minute if it has changed, and at shutdown. The agent's thread serialises one
+ * part per duty cycle, and a background thread writes it.
  */
 final class ModelSaver implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelSaver.class);
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
-    /** The pause after a file is this many times as long as it took to write it. */
+    /** The pause after a save is at least this many times as long as the save took. */
     private static final int PAUSE_FACTOR = 10;
     private static final long NOTHING = -1;
-    /** Who stops a gateway does not wait for longer than some seconds. */
+    /** Bounds the save at shutdown, because supervisors wait only a few seconds. */
     private static final long MAX_LAST_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Path file;
@@ -48,7 +48,7 @@ final class ModelSaver implements AutoCloseable
         this.file = file;
     }
 
-    /** The first event that a gateway reads when it starts again. */
+    /** The first event that the gateway must read after a restart. */
     long neededEventSeq()
     {
         return neededEventSeq;
@@ -59,14 +59,14 @@ final class ModelSaver implements AutoCloseable
         return null != writer;
     }
 
-    /** What the model began with. */
+    /** Records the model's start point. */
     void begin(final ModelStart start)
     {
         neededEventSeq = start.checkpoint().eventSeq() + 1;
         savedEventSeq = ModelStart.Source.FILE == start.source() ? neededEventSeq : NOTHING;
     }
 
-    /** To be called between commands; returns whether it did something. */
+    /** Call it between commands. Returns the work count. */
     int poll(final long nowNs, final ModelFeed feed)
     {
         if (isWriting)
@@ -112,7 +112,7 @@ final class ModelSaver implements AutoCloseable
         return 1;
     }
 
-    /** On the thread that writes. */
+    /** Runs on the writer thread. */
     private void write(final boolean isMore, final long lastHash)
     {
         try
@@ -145,7 +145,7 @@ final class ModelSaver implements AutoCloseable
         output = null;
     }
 
-    /** Write all at once, because nobody is served any more. A file that takes long stays as it was a while ago. */
+    /** Saves the whole model in one go, at shutdown. If the last save was slow, the previous file is kept instead. */
     void saveAll(final ModelFeed feed)
     {
         close();
@@ -174,7 +174,7 @@ final class ModelSaver implements AutoCloseable
         }
     }
 
-    /** Give up what is being written. */
+    /** Abandons a save in progress. */
     @Override
     public void close()
     {

@@ -4,25 +4,22 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.model.ReadModel;
 
 /**
- * What the read model begins with.
+ * The state from which the read model starts.
  *
- * @param source     where it comes from.
- * @param model      to read on.
- * @param checkpoint after which events are read; the model may have the first of them.
- * @param last       event that a part of the model has already; 0 for none.
- * @param lastHash   of that event, unsigned.
- * @param past       begins earlier and knows more; null when nothing does.
+ * @param checkpoint events are read from here on; the model may already include the first of them.
+ * @param last the latest event that any part of the model includes; 0 for none.
+ * @param lastHash the unsigned chain hash of that event.
+ * @param past an earlier start point from which history can be backfilled, or null.
  */
 record ModelStart(Source source, ReadModel model, Checkpoint checkpoint, long last, long lastHash, ModelStart past)
 {
-    /** Where a start comes from. */
     enum Source
     {
         /** The gateway's own file. */
         FILE,
         /** A snapshot of a node. */
         SNAPSHOT,
-        /** The first event. */
+        /** An empty model, to replay from the first event. */
         FIRST_EVENT
     }
 
@@ -31,13 +28,13 @@ record ModelStart(Source source, ReadModel model, Checkpoint checkpoint, long la
         return new ModelStart(Source.FIRST_EVENT, new ReadModel(), Checkpoint.START, 0, 0, null);
     }
 
-    /** The same without references to models, so that a model that was replaced can be collected. */
+    /** A copy without references to models, so that a replaced model can be garbage-collected. */
     ModelStart withoutModels()
     {
         return new ModelStart(source, null, checkpoint, last, lastHash, null);
     }
 
-    /** An event is about to be taken; the model may have it already. */
+    /** Checks an incoming event against the hash that the model has recorded for it. */
     void check(final long eventSeq, final long chainHash)
     {
         if (eventSeq == last && chainHash != lastHash)

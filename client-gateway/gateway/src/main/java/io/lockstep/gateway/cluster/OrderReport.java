@@ -11,33 +11,7 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
-/**
- * An order as the cluster reported it; immutable copy, for any thread. The components are those of {@link OrderState}.
- *
- * @param orderId             see {@link OrderState#orderId()}.
- * @param accountId           see {@link OrderState#accountId()}.
- * @param instrumentId        see {@link OrderState#instrumentId()}.
- * @param clientOrderId       see {@link OrderState#clientOrderId()}.
- * @param price               see {@link OrderState#price()}.
- * @param quantity            see {@link OrderState#quantity()}.
- * @param quoteQuantity       see {@link OrderState#quoteQuantity()}.
- * @param stopPrice           see {@link OrderState#stopPrice()}.
- * @param displayQuantity     see {@link OrderState#displayQuantity()}.
- * @param expireTimeNs        see {@link OrderState#expireTimeNs()}.
- * @param cumQuantity         see {@link OrderState#cumQuantity()}.
- * @param cumQuoteAmount      see {@link OrderState#cumQuoteAmount()}.
- * @param status              see {@link OrderState#status()}.
- * @param closeReason         see {@link OrderState#closeReason()}.
- * @param side                see {@link OrderState#side()}.
- * @param orderType           see {@link OrderState#orderType()}.
- * @param timeInForce         see {@link OrderState#timeInForce()}.
- * @param selfTradePrevention see {@link OrderState#selfTradePrevention()}.
- * @param createTimeNs        see {@link OrderState#createTimeNs()}.
- * @param workingTimeNs       see {@link OrderState#workingTimeNs()}.
- * @param updateTimeNs        see {@link OrderState#updateTimeNs()}.
- * @param orderListId         see {@link OrderState#orderListId()}.
- * @param trailingDelta       see {@link OrderState#trailingDelta()}.
- */
+/** An immutable copy of an order, for use on any thread. The components are those of {@link OrderState}. */
 public record OrderReport(
     long orderId,
     long accountId,
@@ -64,13 +38,11 @@ public record OrderReport(
     int trailingDelta) implements OrderState
 {
     /**
-     * Copy a report. Reports do not carry stop price, display quantity, expiry and self-trade prevention. Those come
-     * from the command that placed the order, else from the read model.
+     * Copies an execution report. Reports lack the stop price, display quantity, expiry and self-trade prevention mode.
+     * These come from the command that placed the order, or else from the read model.
      *
-     * @param report of the cluster.
-     * @param placed the order as it was placed; null when the command that is answered did not place it alone.
-     * @param known  the order in the read model, which may be behind; null when it is not there.
-     * @return the copy.
+     * @param placed the command that placed this single order, or null.
+     * @param known the order in the read model, which may lag; null if the model lacks it.
      */
     static OrderReport of(final ExecutionReportDecoder report, final NewOrder placed, final OrderState known)
     {
@@ -111,7 +83,7 @@ public record OrderReport(
         {
             return known.workingTimeNs();
         }
-        // A stop order that was cancelled without a fill is taken for one that never triggered.
+        // A stop order that was cancelled without a fill is assumed never to have triggered.
         return OrderState.isConditional(report.orderType()) && OrderStatus.CANCELED == report.orderStatus() &&
             0 == report.cumQuantity() ? NONE : report.createTimeNs();
     }
@@ -122,12 +94,7 @@ public record OrderReport(
             SelfTradePrevention.EXPIRE_TAKER : order.selfTradePrevention();
     }
 
-    /**
-     * Copy an order of the read model, which only one thread may touch.
-     *
-     * @param order to copy.
-     * @return the copy.
-     */
+    /** Copies an order of the read model, which is confined to the agent's thread. */
     public static OrderReport of(final OrderState order)
     {
         return new OrderReport(

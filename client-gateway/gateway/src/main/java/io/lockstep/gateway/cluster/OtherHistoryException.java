@@ -1,6 +1,6 @@
 package io.lockstep.gateway.cluster;
 
-/** What the read model began with does not belong to the events that follow. */
+/** The read model's start point belongs to another history than the cluster's events. */
 final class OtherHistoryException extends IllegalStateException
 {
     private static final long serialVersionUID = 1L;

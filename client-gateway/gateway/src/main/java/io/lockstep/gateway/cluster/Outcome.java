@@ -6,23 +6,21 @@ import io.lockstep.sbe.common.RejectCode;
 import java.util.List;
 
 /**
- * What became of a command. Immutable.
+ * The result of a command. It holds no flyweight, so any thread may read it.
  *
- * @param kind             how sure it is.
- * @param reject           why it was refused; NONE otherwise.
- * @param detail           what was wrong with a command that was not sent; else null.
- * @param eventSeq         last event of the command.
- * @param clusterTimeNs    of it, nanoseconds since the epoch.
- * @param order            after the command, for commands on orders; else null.
- * @param fills            that the command brought about.
- * @param available        balance after a money command, minor units; {@link OrderState#NONE} otherwise.
- * @param held             balance after a money command, minor units; {@link OrderState#NONE} otherwise.
- * @param isDuplicate      whether it had been applied before.
- * @param stateHash        unsigned, for a state hash.
- * @param logPosition      for a state hash.
- * @param affectedOrders   that a command on many orders cancelled; 0 otherwise.
- * @param isReplay         whether it is a duplicate only because an earlier copy of the same request had the effect.
- * @param withdrawalStatus of a withdrawal in two phases, after a hold; else null.
+ * @param reject the reject code; {@code NONE} unless rejected.
+ * @param detail the reason why the command was not sent, or null.
+ * @param eventSeq the command's last event.
+ * @param clusterTimeNs the command's cluster time, since the epoch.
+ * @param order the order after a command on it; otherwise null.
+ * @param available the balance after a money command, in minor units; otherwise {@link OrderState#NONE}.
+ * @param held the held balance after a money command, in minor units; otherwise {@link OrderState#NONE}.
+ * @param isDuplicate whether the command had been applied before.
+ * @param stateHash unsigned; set only in the reply to a state hash request.
+ * @param logPosition set only in the reply to a state hash request.
+ * @param affectedOrders the number of orders that a bulk command cancelled; otherwise 0.
+ * @param isReplay whether it is a duplicate only because an earlier copy of the same request had the effect.
+ * @param withdrawalStatus the state of a two-phase withdrawal after a hold; otherwise null.
  */
 public record Outcome(
     Kind kind,
@@ -41,51 +39,44 @@ public record Outcome(
     boolean isReplay,
     WithdrawalStatus withdrawalStatus)
 {
-    /** The present state of a withdrawal in two phases. */
+    /** The current state of a two-phase withdrawal. */
     public enum WithdrawalStatus
     {
         /** The money is held. */
         HELD,
-        /** The money has left. */
+        /** The money has been paid out. */
         SETTLED,
-        /** The money is free again. */
+        /** The money is available again. */
         RELEASED
     }
 
     /**
-     * Whether another request had brought about the effect, so that no copy of this one changed anything.
-     *
-     * @return true for a retry with a new timestamp, and for the cancel of a cancelled order.
+     * Whether a different request had the effect, so that no copy of this one changed anything. True for a retry with a
+     * new timestamp, and for the cancel of a cancelled order.
      */
     public boolean isRedundant()
     {
         return isDuplicate && !isReplay;
     }
 
-    /** How sure the outcome is. */
+    /** Whether the command had an effect. */
     public enum Kind
     {
-        /** The cluster has applied it. */
+        /** The cluster applied the command. */
         APPLIED,
-        /** The cluster has refused it; nothing changed. */
+        /** The cluster rejected the command; nothing changed. */
         REJECTED,
-        /** It was sent; it may or may not have been applied. */
+        /** The command was sent, and may or may not have been applied. */
         UNKNOWN,
-        /** It could not be sent; nothing changed, and trying again is safe. */
+        /** The command could not be sent; a retry is safe. */
         NOT_SENT,
-        /** Its time window closed before it could be sent; nothing changed. */
+        /** The command's recvWindow expired before it could be sent. */
         EXPIRED,
-        /** The protocol cannot carry it; nothing changed. */
+        /** The protocol cannot encode the command, so it was not sent. */
         INVALID
     }
 
-    /**
-     * An outcome of which nothing is known but its kind.
-     *
-     * @param kind   how sure it is.
-     * @param detail why; may be null.
-     * @return the outcome.
-     */
+    /** An outcome without a reply from the cluster. The detail may be null. */
     public static Outcome of(final Kind kind, final String detail)
     {
         return new Outcome(
@@ -93,16 +84,7 @@ public record Outcome(
             false, null);
     }
 
-    /**
-     * The outcome of a command on an order.
-     *
-     * @param order         after it.
-     * @param fills         that it brought about.
-     * @param eventSeq      last event of it.
-     * @param clusterTimeNs of it.
-     * @param isDuplicate   whether it had been applied before.
-     * @return the outcome.
-     */
+    /** The outcome of an applied command on an order. */
     public static Outcome ofOrder(
         final OrderState order,
         final List<FillReport> fills,

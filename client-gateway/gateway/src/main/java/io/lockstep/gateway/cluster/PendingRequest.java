@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A command or a read on its way through the agent. Only the agent's thread touches it once it is taken. */
+/** A command or a read in flight. Once dequeued, it is confined to the agent's thread. */
 final class PendingRequest
 {
     final Requester requester;
@@ -16,22 +16,20 @@ final class PendingRequest
     final long expiresAtUs;
     final long submittedNs;
     final List<FillReport> fills = new ArrayList<>(2);
-    /** The last event that was known when the command was sent, or when the read was taken. */
+    /** The highest known eventSeq when the command was sent, or when the read was dequeued. */
     long seenEventSeq;
-    /** Null for a query, and when the cluster's feature level ignores keys. */
+    /** The idempotency key. Null for a query, and if the cluster's feature level ignores keys. */
     RequestKey key;
-    /** Null unless the cluster has said that the command is a copy. */
+    /** Null unless the cluster has reported the command as a copy of an earlier one. */
     FirstCopy firstCopy;
     OrderReport order;
     Outcome outcome;
 
     /**
-     * The copy that got the verdict.
+     * The copy of a request that received the verdict.
      *
-     * @param isOwn         whether this command was that copy, and was resent because its answer was lost.
-     * @param isDuplicate   whether that copy was a duplicate already.
-     * @param eventSeq      its last event.
-     * @param clusterTimeNs when it was judged.
+     * @param isOwn whether this command was that copy, and was resent because its reply was lost.
+     * @param isDuplicate whether that copy was itself a duplicate.
      */
     record FirstCopy(boolean isOwn, boolean isDuplicate, long eventSeq, long clusterTimeNs)
     {

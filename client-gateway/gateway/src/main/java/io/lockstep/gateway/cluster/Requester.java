@@ -3,8 +3,8 @@ package io.lockstep.gateway.cluster;
 /**
  * The origin of a command or a read, for admission control.
  *
- * @param lane     whose capacity it uses.
- * @param clientId the account, or a hash of the address when there is none.
+ * @param lane the lane whose capacity it uses.
+ * @param clientId the account, or a hash of the IP address if there is no account.
  */
 public record Requester(Lane lane, long clientId)
 {
@@ -14,15 +14,15 @@ public record Requester(Lane lane, long clientId)
     /** Each lane has its own capacity, so a flood in one rejects nothing in another. */
     public enum Lane
     {
-        /** Changes nothing. */
+        /** Requests that change nothing. */
         QUERY,
-        /** Orders, their changes, and movements of money. */
+        /** Orders, amendments and transfers. */
         TRADE,
-        /** Cancels of every kind, countdowns included. */
+        /** Cancels of every kind, including the dead man's switch. */
         CANCEL,
         /** Administration other than halts. */
         ADMIN,
-        /** Stops the exchange, a market or an account. */
+        /** Commands that halt the exchange, a market or an account. */
         HALT
     }
 }

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import java.util.function.BiFunction;
 
 /**
- * Gives the read model its beginning, then the events after it, and keeps its file. What turns out to be of another
- * history than the nodes' is given up for another beginning.
+ * Restores the read model from a start point, feeds it the later events, and saves it periodically. A start point that
+ * turns out to be from another history than the nodes' is replaced by another one.
  */
 final class RestoredFeed implements EventFeed, EventHandler
 {
@@ -26,14 +26,12 @@ final class RestoredFeed implements EventFeed, EventHandler
     private ModelStart start;
     private EventFeed tail;
     private HistoryReader history;
-    /** Takes the events from before the snapshot. */
+    /** The second model, which receives the events from before the snapshot. */
     private ModelFeed older;
 
     /**
-     * @param feed   of the model.
-     * @param loader that has begun to look for a beginning.
-     * @param saver  of the model.
-     * @param tails  makes a tail that delivers the events after a checkpoint.
+     * @param loader must already be looking for a start point.
+     * @param tails creates a feed of the events after a checkpoint.
      */
     RestoredFeed(
         final ModelFeed feed,
@@ -98,7 +96,7 @@ final class RestoredFeed implements EventFeed, EventHandler
         }
     }
 
-    /** Whether it still gets to know more of the past. */
+    /** Whether the backfill of older history is still running. */
     boolean isReadingHistory()
     {
         return null != history;
@@ -113,7 +111,7 @@ final class RestoredFeed implements EventFeed, EventHandler
         return null != history && HistoryReader.State.NEAR == history.state();
     }
 
-    /** Bring both models to the same event, then go on with the one that knows more. */
+    /** Advances both models to the same event, then switches to the one with more history. */
     private int pollBoth(final int eventLimit)
     {
         final ReadModel model = feed.model();

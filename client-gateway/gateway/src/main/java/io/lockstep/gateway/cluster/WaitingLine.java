@@ -3,16 +3,16 @@ package io.lockstep.gateway.cluster;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many commands may be under way, so that those that are accepted are answered soon.
+ * Adapts the limit on commands in flight, so that admitted commands are answered within the latency target.
  * <p>
- * When even the fastest answer of an interval took too long, all commands stand in a line that does not get shorter.
- * The line is then cut to what the cluster answers in the longest wait, and new commands are refused until there is
- * room. A disk that stalls for a moment makes no such line: what comes after it is answered fast. The agent's thread
- * calls {@link #onAnswer}; any thread may ask for the limit.
+ * If even the fastest reply of an interval missed the target, there is a standing queue. The limit then drops to the
+ * number of commands that the cluster completes within the target, and the excess is shed. A brief disk stall does not
+ * lower the limit, because the commands after it are fast. The agent's thread calls {@link #onAnswer}; any thread may
+ * read the limit.
  */
 final class WaitingLine
 {
-    /** Below this many there is no line to speak of, however slow the cluster is. */
+    /** The limit never drops below this, however slow the cluster is. */
     static final int LEAST = 32;
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long NO_ANSWER = Long.MAX_VALUE;
@@ -24,8 +24,8 @@ final class WaitingLine
     private long fastestNs = NO_ANSWER;
 
     /**
-     * @param most      commands under way at any time.
-     * @param maxWaitNs longest wait for an answer that is put up with; 0 for any.
+     * @param most the upper bound of the limit.
+     * @param maxWaitNs the latency target; 0 keeps the limit at its upper bound.
      */
     WaitingLine(final int most, final long maxWaitNs)
     {

@@ -1,5 +1,5 @@
 /**
- * The way to the cluster and back: commands through a bounded queue to the one thread that owns the session and the
- * read model, outcomes back to whoever asked.
+ * The gateway's side of the cluster. One agent thread owns the session and the read model. Commands and reads reach it
+ * through a bounded queue, and their futures complete on that thread.
  */
 package io.lockstep.gateway.cluster;

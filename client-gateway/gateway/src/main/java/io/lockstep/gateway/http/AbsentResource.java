@@ -5,8 +5,8 @@ import io.lockstep.gateway.security.Permission;
 import java.util.Map;
 
 /**
- * What this exchange has nothing of, such as margin trading. Clients ask all the same and expect an empty list.
- * Parameters make no difference to it, so none is refused.
+ * Stub routes for Binance products that this exchange lacks, such as margin trading. Client libraries call them anyway
+ * and expect an empty list. All parameters are ignored.
  */
 final class AbsentResource
 {
@@ -16,7 +16,7 @@ final class AbsentResource
     private static final String NO_VALUE =
         "\"totalAssetOfBtc\":\"0\",\"totalLiabilityOfBtc\":\"0\",\"totalNetAssetOfBtc\":\"0\",";
 
-    /** The name of a key is enough for these. */
+    /** These routes need an API key but no signature. */
     private static final Map<String, String> UNSIGNED = Map.of(
         "margin/allAssets", NO_LIST,
         "margin/allPairs", NO_LIST,

@@ -15,7 +15,7 @@ import io.lockstep.sbe.common.AccountStatus;
 
 import java.util.Collection;
 
-/** Balances, trades and rates of the key's own account, in the dialect. */
+/** The Binance routes for the balances, trades and fee rates of the API key's account. */
 final class AccountResource extends Resource
 {
     private static final int DEFAULT_TRADES = 500;
@@ -85,7 +85,7 @@ final class AccountResource extends Resource
         });
     }
 
-    /** Rates differ between markets, so one pair for all of them is the highest: nobody then pays more than it says. */
+    /** Fee rates differ by market, but the response has one pair. Reporting the highest never understates a fee. */
     private static FeeRates highestRates(final ReadModel model, final AccountView account)
     {
         int makerPpm = Integer.MIN_VALUE;
@@ -99,13 +99,13 @@ final class AccountResource extends Resource
         return Integer.MIN_VALUE == takerPpm ? new FeeRates(0, 0) : new FeeRates(makerPpm, takerPpm);
     }
 
-    /** Hundredths of a percent, rounded up. */
+    /** Converts parts per million to basis points, rounding up. */
     private static int bps(final int ppm)
     {
         return -Math.floorDiv(-ppm, PPM_PER_BPS);
     }
 
-    /** The rates now in force for the account: of its fee group, else the instrument's own. */
+    /** The account's current fee rates: those of its fee group, or else the instrument's own. */
     private void commission(final HttpCall call)
     {
         final Instrument instrument = mandatoryInstrument(call);

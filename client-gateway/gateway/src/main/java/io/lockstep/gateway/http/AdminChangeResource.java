@@ -16,7 +16,7 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
-/** What may change of accounts, instruments, fees and balances, for an administrator's key. */
+/** The admin routes that change accounts, instruments, fees, order rate limits and balances. */
 final class AdminChangeResource extends Resource
 {
     private static final long MAX_ID = (1L << 53) - 1;
@@ -85,7 +85,7 @@ final class AdminChangeResource extends Resource
             (outcome) -> AdminParams.applied(outcome).endObject());
     }
 
-    /** Without a symbol: wherever the group has no rates of its own; group 0 is the instrument itself. */
+    /** Without a symbol, sets the group's default for all instruments. Fee group 0 means the instrument's own rates. */
     private void setFees(final HttpCall call)
     {
         final Params params = call.params();
@@ -109,7 +109,7 @@ final class AdminChangeResource extends Resource
                 .endObject());
     }
 
-    /** Without an account: of all that have no limits of their own. Of one, what is not sent is as for all. */
+    /** Without an account, sets the exchange-wide limits. For one account, an omitted limit falls back to those. */
     private void setOrderRates(final HttpCall call)
     {
         final long accountId = call.params().optionalLong("accountId", 1, MAX_ID, ExchangeCommands.ALL_ACCOUNTS);

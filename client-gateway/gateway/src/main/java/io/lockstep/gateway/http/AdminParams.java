@@ -8,12 +8,12 @@ import io.lockstep.sbe.common.InstrumentStatus;
 
 import java.util.regex.Pattern;
 
-/** Parameters and replies that the routes of administration have in common. Stateless. */
+/** Parameter parsing and response fields that the admin routes share. Stateless. */
 final class AdminParams
 {
-    /** Ids of assets run from 1 to this. */
+    /** Asset ids range from 1 to this. */
     static final int MAX_ASSETS = 4_096;
-    /** Decimals of assets, prices and quantities at most. */
+    /** The maximum number of decimals of assets, prices and quantities. */
     static final int MAX_SCALE = 18;
 
     private static final int PPM_PER_BPS = 100;
@@ -36,19 +36,19 @@ final class AdminParams
         return code;
     }
 
-    /** Millionths; a rebate is negative. */
+    /** In parts per million; negative for a rebate. */
     static int makerFeePpm(final Params params)
     {
         return feePpm(params, "makerFee", -MAX_FEE_PPM);
     }
 
-    /** Millionths. The rebate of the maker is paid from it. */
+    /** In parts per million. It must cover the maker's rebate. */
     static int takerFeePpm(final Params params, final int makerFeePpm)
     {
         return feePpm(params, "takerFee", Math.max(0, -makerFeePpm));
     }
 
-    /** Sent in millionths or in hundredths of a percent. */
+    /** Reads a fee that was sent in parts per million or in basis points. */
     private static int feePpm(final Params params, final String name, final int minPpm)
     {
         final String ppm = params.optional(name + "Ppm");
@@ -68,7 +68,7 @@ final class AdminParams
             throw ApiErrors.illegal(sentName, INTEGER.pattern());
         }
         final int unitPpm = null != ppm ? 1 : PPM_PER_BPS;
-        // The lowest fee is rounded up to the unit that was sent.
+        // The minimum is rounded up to the unit that the client used.
         final long min = -Math.floorDiv(-minPpm, unitPpm);
         final long value = Long.parseLong(text);
         if (value < min || value > MAX_FEE_PPM / unitPpm)
@@ -98,7 +98,7 @@ final class AdminParams
             "instrumentStatus", "must be PRE_OPEN, TRADING, HALT, CANCEL_ONLY, POST_ONLY or DELISTED");
     }
 
-    /** Null when it was not sent. */
+    /** Null if the parameter is absent. */
     static AccountStatus optionalAccountStatus(final Params params)
     {
         final String name = params.optional("accountStatus");

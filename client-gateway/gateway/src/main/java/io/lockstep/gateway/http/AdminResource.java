@@ -12,7 +12,7 @@ import io.lockstep.sbe.FeatureLevel;
 
 import java.util.function.Function;
 
-/** Genesis, the feature level and the state hash, for an administrator's key. */
+/** The admin routes for genesis, the feature level and the state hash. */
 final class AdminResource extends Resource
 {
     AdminResource(final ClusterPort port)

@@ -17,7 +17,7 @@ import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
 
-/** How an order's owner changed its quantity. */
+/** The route that lists an order's quantity amendments. */
 final class AmendmentResource extends Resource
 {
     private static final long MAX_ID = (1L << 53) - 1;
@@ -57,7 +57,7 @@ final class AmendmentResource extends Resource
         });
     }
 
-    /** An empty list would say that an order was never amended. */
+    /** Fails for an evicted order, because an empty list would claim that it was never amended. */
     private static void requireKept(final AccountView account, final Instrument instrument, final long orderId)
     {
         final OrderState order = account.order(orderId);

@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The ancestor's routes and bodies for orders, balances and history, signed now. {@code user_id} may still be sent; the
- * account is the key's, and another is refused before a handler sees it.
+ * The legacy API's routes for orders, balances and history. Requests must be signed. The account is the API key's:
+ * {@code user_id} is optional, and {@link RequestGate} rejects any other account.
  */
 final class AncestorResource extends Resource
 {
@@ -65,7 +65,7 @@ final class AncestorResource extends Resource
         final Instrument instrument = mandatoryInstrument(call);
         final Side side = isFirst(params, "side", "Buy", "Sell") ? Side.BUY : Side.SELL;
         final boolean isLimit = isFirst(params, "order_type", "Limit", "Market");
-        // The ancestor wanted a price on every order. On a market order it is checked and has no other effect.
+        // The legacy API requires a price on every order. A market order's price is validated and then ignored.
         final long price = isLimit ?
             OrderParams.price(params, "price", instrument) :
             params.optionalDecimal("price", instrument.priceScale(), OrderState.NONE);
@@ -94,12 +94,12 @@ final class AncestorResource extends Resource
             throw ApiErrors.mandatory("order_id");
         }
         params.requireAllRead();
-        // The ancestor's request names no symbol; the model knows where the order is.
+        // A legacy cancel names no symbol, so look the order up in the model.
         readThen(call, (model) ->
         {
             final AccountView account = accountOf(model, call);
             final OrderState order = OrderState.NONE == orderId ? account.order(cid) : account.order(orderId);
-            // A copy that gets the first verdict needs no instrument.
+            // For an unknown order any instrument will do: the command is sent only to fetch an earlier copy's verdict.
             final CancelOrder command = null == order ? new CancelOrder(call.accountId(), 1, orderId, cid) :
                 new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null);
             final Runnable send =

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 
-/** Buffers for answers. Any thread. */
+/** Wraps response bodies in Netty buffers. Thread-safe. */
 public final class AnswerBuffers
 {
     private static final int MAX_HEAP_BYTES = 64 * 1024;
@@ -14,11 +14,8 @@ public final class AnswerBuffers
     }
 
     /**
-     * The event loop copies a heap buffer off-heap before it writes. The caller's thread does that for a long answer.
-     *
-     * @param context of the connection.
-     * @param bytes   of the answer.
-     * @return a buffer that the caller must write or release.
+     * A large body is copied off-heap on the caller's thread, which spares the event loop that copy. The caller must
+     * write or release the buffer.
      */
     public static ByteBuf of(final ChannelHandlerContext context, final byte[] bytes)
     {

@@ -5,7 +5,7 @@ import io.lockstep.gateway.ApiErrors;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** The unit of the times in an answer. A client asks for it with the header X-MBX-TIME-UNIT. */
+/** The unit of the timestamps in a response, chosen by the header {@code X-MBX-TIME-UNIT}. */
 enum AnswerTimes
 {
     MILLISECOND(TimeUnit.MILLISECONDS), MICROSECOND(TimeUnit.MICROSECONDS);
@@ -17,12 +17,7 @@ enum AnswerTimes
         this.unit = unit;
     }
 
-    /**
-     * Read the header.
-     *
-     * @param header as sent, in either case; null when it was not.
-     * @return the unit; milliseconds unless asked otherwise.
-     */
+    /** Parses the header, ignoring case. An absent header (null) means milliseconds. */
     static AnswerTimes of(final String header)
     {
         if (null == header)

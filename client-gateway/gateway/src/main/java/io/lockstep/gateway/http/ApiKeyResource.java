@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 
-/** The API keys of this gateway, for an administrator's key. */
+/** The admin routes that list, create, configure, rotate and revoke this gateway's API keys. */
 final class ApiKeyResource extends Resource
 {
     private static final String PATH = "/api/v1/admin/api-keys";
@@ -37,7 +37,7 @@ final class ApiKeyResource extends Resource
     private final Executor fileExecutor;
     private final KeyChangeLog changes = new KeyChangeLog();
 
-    /** Writes the file of keys, which blocks, and says what there is then. */
+    /** A change of the key file. It blocks, and returns the response. */
     private interface Change
     {
         Changed make() throws IOException;
@@ -104,7 +104,7 @@ final class ApiKeyResource extends Resource
         }));
     }
 
-    /** A key made ahead of its account would belong to whichever customer gets that id. */
+    /** A key created before its account would belong to whichever customer later gets that id. */
     private void whenAccountExists(final HttpCall call, final long accountId, final Runnable next)
     {
         if (ApiKey.NO_ACCOUNT == accountId)
@@ -119,7 +119,7 @@ final class ApiKeyResource extends Resource
                 next.run();
                 return;
             }
-            // Another session may just have created it. After any answer of the cluster, a read includes that.
+            // Another session may just have created the account. A read after any reply of the cluster includes it.
             submitThen(call, new QueryOrder(accountId, 1, 1, null), (outcome) ->
             {
                 if (Outcome.Kind.APPLIED != outcome.kind() && Outcome.Kind.REJECTED != outcome.kind())
@@ -198,7 +198,7 @@ final class ApiKeyResource extends Resource
             {
                 try
                 {
-                    // The executor has one thread, so two copies cannot both find none.
+                    // The executor has one thread, so two copies of a request cannot both pass this check.
                     if (!answerCopy(call))
                     {
                         final Changed changed = change.make();
@@ -229,7 +229,10 @@ final class ApiKeyResource extends Resource
         };
     }
 
-    /** A copy gets the key as it is now. It gets no secret, because anyone who saw the request can send a copy. */
+    /**
+     * Answers a copy of an earlier request with the key's current state. It omits the secret, because anyone who saw
+     * the request can replay it.
+     */
     private boolean answerCopy(final HttpCall call)
     {
         final String name = changes.find(call.requestKey(STEP));

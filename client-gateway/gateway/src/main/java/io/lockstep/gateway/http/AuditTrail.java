@@ -12,13 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * Who changed what: a line for each request of an administrator or a cashier that may change something. The exchange
- * records the same of what reaches it. Stateless; any thread.
+ * Logs every admin or cashier request that may change state, with its API key and parameters. The exchange also records
+ * those that reach it. Stateless.
  */
 final class AuditTrail
 {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.lockstep.gateway.audit");
-    /** They prove the request, and say nothing about it. */
+    /** Authentication parameters, which are not logged. */
     private static final Set<String> PROOF = Set.of("timestamp", "recvWindow", "signature");
 
     private AuditTrail()

@@ -7,7 +7,7 @@ import io.lockstep.projection.Asset;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An account's balances at one event, for a renderer on another thread. Immutable. */
+/** An immutable copy of an account's balances, for rendering on another thread. */
 final class BalanceSnapshot
 {
     private final Map<Integer, BalanceView> byAssetId = new HashMap<>();

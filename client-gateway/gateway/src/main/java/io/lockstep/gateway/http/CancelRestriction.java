@@ -38,7 +38,7 @@ enum CancelRestriction
         throw ApiErrors.invalid(PARAMETER, "must be ONLY_NEW or ONLY_PARTIALLY_FILLED");
     }
 
-    /** Refuse an order of another status. One that has ended passes: the exchange says that it cannot be cancelled. */
+    /** Rejects an open order with another status. A closed order passes, and the exchange rejects its cancel. */
     void requireMet(final OrderState order)
     {
         if (NONE != this && isOpen(order.status()) && !status.equals(OrderJson.status(order)))

@@ -7,7 +7,10 @@ import io.lockstep.gateway.json.JsonText;
 
 import java.util.function.Consumer;
 
-/** Replaces an order by two commands: a cancel, and then a new order even if the cancel was refused. */
+/**
+ * Handles {@code cancelReplace} in mode {@code ALLOW_FAILURE} with two commands: a cancel, and then a new order even if
+ * the cancel was rejected.
+ */
 final class CancelThenPlace
 {
     private static final int BAD_REQUEST = 400;
@@ -22,7 +25,7 @@ final class CancelThenPlace
         this.orders = orders;
     }
 
-    /** The answer to one of the two; the error is null when it was done. */
+    /** The response to one of the two commands. The error is null on success. */
     private record Half(String json, ApiException error)
     {
         boolean isDone()
@@ -30,13 +33,13 @@ final class CancelThenPlace
             return null == error;
         }
 
-        /** Whether the same request may do better later. */
+        /** Whether a retry of the same request may succeed. */
         boolean isWorthRepeating()
         {
             return !isDone() && (BAD_REQUEST != error.httpStatus() || OUTSIDE_OF_WINDOW == error.code());
         }
 
-        /** Whether nobody knows if it was done. */
+        /** Whether the command's outcome is unknown. */
         boolean isUnknown()
         {
             return !isDone() && error.httpStatus() >= 500 && BUSY != error.code();
@@ -94,11 +97,11 @@ final class CancelThenPlace
     {
         if (cancelled.isDone() && placed.isWorthRepeating() && null == placed.error().reject())
         {
-            // The cluster has no verdict on the new order, so another copy of the request may place it, or has.
+            // The cluster has no verdict on the new order, so another copy of the request may place it, or may have.
             call.fail(ApiErrors.outcomeUnknown());
             return;
         }
-        // A client that takes an order for refused places another.
+        // Do not report a definite failure here: the client would place a second order.
         if (placed.isUnknown() || !cancelled.isDone() && placed.isWorthRepeating())
         {
             call.fail(placed.error());

@@ -13,7 +13,7 @@ import io.lockstep.projection.Instrument;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Candles of one instrument. */
+/** The candlestick (kline) routes. */
 final class CandleResource extends Resource
 {
     private static final int DEFAULT_CANDLES = 500;
@@ -47,7 +47,7 @@ final class CandleResource extends Resource
         }
         final long offsetMs = TimeZoneParam.offsetMs(params);
         final TimeRange times = TimeRange.of(params);
-        // The dialect gives as many as there may be to whoever asks for more.
+        // As at Binance, a limit above the maximum is capped and not rejected.
         final int limit = (int)Math.min(
             MAX_CANDLES, params.optionalLong("limit", 1, Integer.MAX_VALUE, DEFAULT_CANDLES));
         params.requireAllRead();
@@ -70,7 +70,7 @@ final class CandleResource extends Resource
         });
     }
 
-    /** A candle that began in the middle of the first millisecond did not begin in time. */
+    /** Rounds up to milliseconds, because a candle must open at or after {@code startTime}. */
     private static long roundUp(final long timeNs)
     {
         return -Math.floorDiv(-timeNs, TimeUnit.MILLISECONDS.toNanos(1));

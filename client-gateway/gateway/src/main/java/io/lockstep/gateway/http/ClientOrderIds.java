@@ -3,7 +3,7 @@ package io.lockstep.gateway.http;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Client order ids for orders that come without one: unique over gateways and restarts. Any thread. */
+/** Generates client order ids for orders that have none. They are unique across gateways and restarts. Thread-safe. */
 final class ClientOrderIds
 {
     private static final int RADIX = 36;

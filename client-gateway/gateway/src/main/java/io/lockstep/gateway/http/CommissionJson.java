@@ -4,7 +4,7 @@ import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.FeeRates;
 import io.lockstep.projection.Instrument;
 
-/** The rates of an account in one market, as the dialect writes them. There are no other fees, and no discounts. */
+/** Writes an account's fee rates in Binance's format. The exchange has no other fees and no discounts. */
 final class CommissionJson
 {
     private static final int PPM_SCALE = 6;
@@ -14,7 +14,7 @@ final class CommissionJson
     {
     }
 
-    /** What the market costs. */
+    /** The response of {@code account/commission}. */
     static JsonText ofMarket(final Instrument instrument, final FeeRates rates)
     {
         final JsonText json = new JsonText().beginObject().field("symbol", instrument.compactSymbol());
@@ -24,7 +24,7 @@ final class CommissionJson
         return discount(json).endObject();
     }
 
-    /** What an order would cost. */
+    /** The response of {@code order/test} with {@code computeCommissionRates}. */
     static JsonText ofOrder(final FeeRates rates)
     {
         final JsonText json = new JsonText().beginObject();
@@ -34,7 +34,7 @@ final class CommissionJson
         return discount(json).endObject();
     }
 
-    /** One pair of rates; buyers and sellers pay nothing beside it. */
+    /** Writes a maker and a taker rate. Binance's extra buyer and seller rates are always 0. */
     static void rates(final JsonText json, final String name, final FeeRates rates, final boolean hasSides)
     {
         json.name(name).beginObject()

@@ -8,13 +8,13 @@ import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleStateHandler;
 
-/** What each connection is made of. Any thread. */
+/** Builds the Netty pipeline of each connection. Thread-safe. */
 final class ConnectionInitializer extends ChannelInitializer<Channel>
 {
     private static final int MAX_LINE_BYTES = 8 * 1024;
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final int IDLE_SECONDS = 60;
-    /** What clients are told. It is less, so that no request meets a connection that is just being closed. */
+    /** The timeout advertised to clients. It is shorter, so that no request races with the idle close. */
     static final int KEEP_ALIVE_SECONDS = IDLE_SECONDS - 5;
 
     private final HttpDecoderConfig decoder = new HttpDecoderConfig()
@@ -26,7 +26,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
     private final SslContext tls;
     private final ConnectionUpgrade upgrade;
 
-    /** Connections that speak HTTP only. */
+    /** For plain HTTP, without WebSocket upgrades. */
     ConnectionInitializer(
         final int maxConnections, final int maxBodyBytes, final RequestGate gate, final SslContext tls)
     {
@@ -55,7 +55,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
             .addLast(new HttpRequestDecoder(decoder))
             .addLast(new HttpResponseEncoder())
             .addLast(new RequestAggregator(maxBodyBytes))
-            // Behind the aggregator, where only a whole request is a sign of life: one that trickles in is cut off.
+            // Placed after the aggregator, so only complete requests reset the timer and a trickling one times out.
             .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
             .addLast(new UpgradeHandler(upgrade, connections, requests))
             .addLast(requests);

@@ -1,11 +1,9 @@
 package io.lockstep.gateway.http;
 
 /**
- * Limits on the connections of the HTTP server, WebSockets included.
+ * Limits on the HTTP server's connections, WebSockets included.
  *
- * @param total        open at once.
- * @param perAddress   open at once from one address; 0 for any.
- * @param maxBodyBytes of a request.
+ * @param perAddress open connections per IP address; 0 for no limit.
  */
 public record ConnectionLimits(int total, int perAddress, int maxBodyBytes)
 {

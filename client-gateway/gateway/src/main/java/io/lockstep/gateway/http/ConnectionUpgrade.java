@@ -3,30 +3,27 @@ package io.lockstep.gateway.http;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
 
-/** Takes connections over whose clients ask for another protocol. Any event loop. */
+/** Takes over connections that request a protocol upgrade, such as WebSocket. Called on any event loop. */
 public interface ConnectionUpgrade
 {
-    /** Takes none. */
+    /** Never upgrades. */
     ConnectionUpgrade NONE = (context, request, roomCheck) -> Result.NOT_ASKED;
 
-    /** What became of a request. */
     enum Result
     {
-        /** It is a request like any other, for the routes. */
+        /** The request is not an upgrade, and goes on to the routes. */
         NOT_ASKED,
-        /** It was answered, and the connection closes. */
+        /** The upgrade was rejected with a response, and the connection closes. */
         REFUSED,
-        /** From here on the connection speaks the other protocol. */
+        /** The connection now speaks the other protocol. */
         TAKEN
     }
 
     /**
-     * Look at a request.
+     * Upgrades the connection if the request asks for it.
      *
-     * @param context   of the connection, to answer through and to put handlers behind.
-     * @param request   to look at; not to be released.
-     * @param roomCheck throws an {@link io.lockstep.gateway.ApiException} if the connection may not be taken.
-     * @return what became of it.
+     * @param request must not be released.
+     * @param roomCheck throws an {@code ApiException} if the address has reached its connection limit.
      */
     Result take(ChannelHandlerContext context, FullHttpRequest request, Runnable roomCheck);
 }

@@ -20,17 +20,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Creates assets, instruments and accounts, for an administrator's key.
+ * The admin routes that create assets, instruments and accounts.
  * <p>
- * The core answers the creation of an equal entity as a duplicate. Below feature level 5 that may also be this
- * request's own entity after a resend, so a duplicate does not prove that the request had no effect.
+ * The core reports the creation of an identical entity as a duplicate. Below feature level 5, that entity may come from
+ * this same request after a resend, so a duplicate does not prove that the request had no effect.
  */
 final class CreationResource extends Resource
 {
     private static final long MAX_ID = (1L << 53) - 1;
     /**
-     * Picked account ids have twelve random digits. Gateways need no shared counter, and they stay clear of the small
-     * ids that operators choose and of ids that a restored backup has forgotten.
+     * Generated account ids have twelve random digits. Gateways thus need no shared counter, and avoid both the small
+     * ids that operators choose and the ids that a restored backup has lost.
      */
     private static final long MIN_PICKED_ID = 100_000_000_000L;
     private static final int MAX_PICKS = 8;
@@ -90,7 +90,7 @@ final class CreationResource extends Resource
         });
     }
 
-    /** Clients write ADA_TUSD without its underscore, so an instrument ADATUSD would get their orders. */
+    /** Clients write ADA_TUSD without the underscore, so an instrument named ADATUSD would receive its orders. */
     private static void requireOwnName(final InstrumentRequest instrument, final Instrument namesake)
     {
         if (null != namesake && namesake.instrumentId() != instrument.instrumentId())
@@ -104,7 +104,7 @@ final class CreationResource extends Resource
     private void createAccount(final HttpCall call)
     {
         final Params params = call.params();
-        // An empty id is a slip, such as an unset shell variable, and must not create an account.
+        // An empty id is a mistake, such as an unset shell variable, and must not create an account.
         final boolean isPicked = !params.has("accountId");
         final long accountId = isPicked ? 0 : params.mandatoryLong("accountId", 1, MAX_ID);
         final int feeGroupId = (int)params.optionalLong("feeGroupId", 0, Integer.MAX_VALUE, 0);
@@ -165,7 +165,8 @@ final class CreationResource extends Resource
         }
         readThen(call, (model) ->
         {
-            // The command is sent even then: it has no effect, and a copy of the request gets the first verdict.
+            // Send the command even if the entity exists: it has no effect, and a copy of the request gets the first
+            // verdict.
             final boolean wasTaken = exists.test(model);
             submitChange(call, command, (outcome) ->
             {
@@ -179,7 +180,7 @@ final class CreationResource extends Resource
         });
     }
 
-    /** A reject would deny an effect that the request may have had. */
+    /** Reports an unknown outcome, because a reject would deny an effect that the request may have had. */
     private static ApiException creatorUnknown(final String id)
     {
         final ApiException unknown = ApiErrors.outcomeUnknown();

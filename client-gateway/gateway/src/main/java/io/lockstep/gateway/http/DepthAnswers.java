@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The price levels of markets as text, written once for all who ask before a level changes. Any thread may look for an
- * answer; only the read model's thread reads a book.
+ * Caches rendered order book depth responses until the book changes. Any thread may look one up; only the read model's
+ * thread reads a book.
  */
 final class DepthAnswers
 {
-    /** Keep at most 32 MiB, for an answer of so many levels takes up to 64 KiB. */
+    /** A response of {@code MAX_LEVELS} takes up to 64 KiB, so the cache holds 32 MiB at most. */
     private static final int SLOTS = 512;
     private static final int MAX_LEVELS = 1_000;
-    /** A level is much shorter than an order or a trade. */
+    /** For the render queue's accounting: a price level is much shorter than an order or a trade. */
     private static final int LEVELS_PER_ROW = 8;
 
     private final AtomicReferenceArray<Answer> answers = new AtomicReferenceArray<>(SLOTS);
@@ -37,17 +37,17 @@ final class DepthAnswers
         }
     }
 
-    /** What is known already and still true; null for nothing. */
+    /** The cached response if it is still current, otherwise null. */
     String find(final Instrument instrument, final int limit)
     {
         final Answer answer = answers.get(slot(instrument, limit));
         return null != answer && answer.isOf(instrument, limit) ? answer.json : null;
     }
 
-    /** Reply with the best levels of each side. */
+    /** Replies with the best levels of each side. */
     void reply(final HttpCall call, final Instrument instrument, final BookView book, final int limit)
     {
-        // Others have asked while this one waited for the read model.
+        // Another request may have filled the cache while this one waited for the read model.
         final String known = find(instrument, limit);
         if (null != known)
         {

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Descriptions of the gateway's protocols, for programs. */
+/** Serves the OpenAPI and AsyncAPI documents. */
 final class DocumentResource
 {
     void addTo(final Router router)

@@ -8,7 +8,7 @@ import io.lockstep.gateway.security.ListenKeys;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/** All routes of the gateway, in one place. */
+/** Registers all routes of the gateway. */
 public final class GatewayRoutes
 {
     private GatewayRoutes()
@@ -16,17 +16,11 @@ public final class GatewayRoutes
     }
 
     /**
-     * Make a gate to all routes.
+     * Creates the gate that dispatches to all routes.
      *
-     * @param port         to the cluster.
-     * @param keys         of all who may ask.
-     * @param fileExecutor for what blocks on a file.
-     * @param listenKeys   of the accounts' streams.
-     * @param limits       on what one client may ask for.
-     * @param history      of orders and trades.
-     * @param venue        market identifier code, for what is published by law.
-     * @param epochMicros  server time, microseconds since the epoch.
-     * @return the gate.
+     * @param fileExecutor runs blocking file operations.
+     * @param venue the market identifier code for the transparency routes.
+     * @param epochMicros the server time, in microseconds since the epoch.
      */
     public static RequestGate create(
         final ClusterPort port,

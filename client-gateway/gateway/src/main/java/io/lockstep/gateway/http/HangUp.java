@@ -14,9 +14,9 @@ import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a connection so that the client hears the last words. A socket that is closed while the client still sends is
- * reset, and a reset can take back what was said. So this side ends first. What still comes is thrown away until the
- * client ends too, or its time is over. Lives on the connection's event loop.
+ * Closes a connection without losing its last response. Closing a socket while the client still sends causes a TCP
+ * reset, which can discard unread data. So this handler shuts down the output first, and discards input until the
+ * client closes or a timeout expires. Confined to the connection's event loop.
  */
 public final class HangUp extends ChannelInboundHandlerAdapter
 {
@@ -26,11 +26,7 @@ public final class HangUp extends ChannelInboundHandlerAdapter
     {
     }
 
-    /**
-     * End a connection, which answers nothing from now on.
-     *
-     * @param lastWords that are being written to it.
-     */
+    /** Closes the connection after the given write. No further request is answered. */
     public static void after(final ChannelFuture lastWords)
     {
         final Channel channel = lastWords.channel();
@@ -72,13 +68,13 @@ public final class HangUp extends ChannelInboundHandlerAdapter
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context)
     {
-        // Nobody behind this one writes any more, and none may stop the reading.
+        // Swallow the event: no later handler writes any more, and none may turn off reading.
     }
 
     @Override
     public void userEventTriggered(final ChannelHandlerContext context, final Object event)
     {
-        // The client has ended too, or somebody else needs the room.
+        // The client has closed its side, or the connection is being evicted.
         if (event instanceof ChannelInputShutdownEvent || event instanceof IdleStateEvent)
         {
             context.close();

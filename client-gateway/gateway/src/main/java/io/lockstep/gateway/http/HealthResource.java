@@ -4,7 +4,7 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.json.JsonText;
 
-/** What supervisors ask. */
+/** The liveness, readiness and status routes. */
 final class HealthResource extends Resource
 {
     HealthResource(final ClusterPort port)

@@ -34,12 +34,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Pages of an account's orders, order lists and trades. What the read model no longer keeps comes from the store;
- * without one, a page that needs it is refused. Any thread.
+ * Pages through orders, order lists, trades and transfers. Entries that the read model has evicted come from the CQL
+ * store; without a store, a page that needs them fails.
+ * <p>
+ * Call its methods inside a read. A page's future may complete on the render thread or on a store thread, so its
+ * entries are copies, and dependent stages must not touch the model.
  */
 public final class HistoryPages
 {
-    /** Without a store. */
+    /** Serves only the read model's entries, without a store. */
     public static final HistoryPages RECENT = new HistoryPages(null, Runnable::run);
 
     private static final Comparator<OrderState> ORDERS_BY_ID = Comparator.comparingLong(OrderState::orderId);
@@ -67,28 +70,26 @@ public final class HistoryPages
     private final OlderHistory older;
     private final Executor executor;
 
-    /** Both sides of a trade may be the same account's. */
+    /** Identifies one side of a trade, because an account may be on both. */
     private record Side(long tradeId, boolean isBuyer)
     {
     }
 
     /**
-     * What all pages need to know of orders, or of trades.
+     * How to page one type of entry.
      *
-     * @param name  in words.
-     * @param key   that each entry has for itself.
-     * @param order of a page.
-     * @param copy  for another thread.
+     * @param name the plural, for error details.
+     * @param key identifies an entry.
+     * @param order sorts a page.
+     * @param copy copies an entry for another thread.
      */
     private record Kind<T>(String name, Function<T, Object> key, Comparator<T> order, UnaryOperator<T> copy)
     {
     }
 
     /**
-     * Pages over a store.
-     *
-     * @param older    history; null when there is no store.
-     * @param executor for look-ups in the store, which block.
+     * @param older the store, or null if there is none.
+     * @param executor runs the store's queries, which block.
      */
     public HistoryPages(final OlderHistory older, final Executor executor)
     {
@@ -96,7 +97,6 @@ public final class HistoryPages
         this.executor = executor;
     }
 
-    /** Go on with a page of an account's trades, then or later, on whatever thread. */
     void trades(
         final HttpCall call,
         final ReadModel model,
@@ -112,7 +112,6 @@ public final class HistoryPages
             call, query, page, ACCOUNT_TRADES, () -> older.trades(accountId, query, dropped), reader, bounds);
     }
 
-    /** Go on with a page of an account's orders, then or later, on whatever thread. */
     void orders(
         final HttpCall call,
         final ReadModel model,
@@ -129,7 +128,6 @@ public final class HistoryPages
             () -> older.orders(accountId, query, dropped), reader, bounds);
     }
 
-    /** Go on with a page of an account's order lists, then or later, on whatever thread. */
     void orderLists(
         final HttpCall call,
         final ReadModel model,
@@ -144,7 +142,6 @@ public final class HistoryPages
             call, query, page, ORDER_LISTS, () -> older.orderLists(accountId, query, dropped), reader, bounds);
     }
 
-    /** Go on with a page of a market's trades, then or later, on whatever thread. */
     void marketTrades(
         final HttpCall call,
         final ReadModel model,
@@ -159,7 +156,6 @@ public final class HistoryPages
             bounds);
     }
 
-    /** Go on with a page of a market's aggregate trades, then or later, on whatever thread. */
     void aggregateTrades(
         final HttpCall call,
         final ReadModel model,
@@ -199,11 +195,9 @@ public final class HistoryPages
     }
 
     /**
-     * Go on with a question to the store on a thread that may block.
+     * Runs a store query on a thread that may block.
      *
-     * @param call     that asks.
-     * @param refusal  makes the answer when there is no store, or none that can be reached, from words that say so.
-     * @param question that is asked, and answered.
+     * @param refusal builds the error for an absent or unreachable store, given a text that says which.
      */
     private void ask(final HttpCall call, final Function<String, ApiException> refusal, final Runnable question)
     {
@@ -229,7 +223,7 @@ public final class HistoryPages
         }
     }
 
-    /** Go on with deposits or withdrawals, the newest first, then or later, on whatever thread. */
+    /** A page of deposits or withdrawals, newest first. */
     void movements(
         final HttpCall call,
         final ReadModel model,
@@ -256,9 +250,8 @@ public final class HistoryPages
     }
 
     /**
-     * Go on with the newest order that the account gave an id in a market, then or later, on whatever thread. Programs
-     * ask whether an order has arrived, so an order that nobody remembers does not exist. The details say how far back
-     * that goes.
+     * The account's latest order with this client order id in a market. Clients use it to check whether an order has
+     * arrived, so an order that cannot be found is reported as unknown. The detail says how far back the search went.
      */
     void order(
         final HttpCall call,
@@ -294,8 +287,8 @@ public final class HistoryPages
     }
 
     /**
-     * Go on with an order that the model has evicted and the cluster still reports. Reports lack some terms, so the
-     * store's copy is preferred. The report is the answer when the store is absent, down or behind.
+     * Completes an order that the model has evicted and the cluster still reports. Reports lack some terms, so the
+     * store's copy is preferred. The report is used if the store is absent, down or behind.
      */
     void withStoredTerms(
         final HttpCall call, final long chainId, final OrderState reported, final Consumer<OrderState> reader)
@@ -328,7 +321,7 @@ public final class HistoryPages
         }
     }
 
-    /** Go on with an order list of the account that the model does not have, then or later, on whatever thread. */
+    /** Looks up an order list that the model does not have. */
     void orderList(
         final HttpCall call,
         final ReadModel model,
@@ -361,7 +354,7 @@ public final class HistoryPages
             });
     }
 
-    /** The account has no list with this id, or none with both. */
+    /** The error for a list that matches neither the id, nor both ids if both were sent. */
     static ApiException unknownList(final OrderParams.OrderName name, final String more)
     {
         return ApiErrors.badRequest(
@@ -376,7 +369,9 @@ public final class HistoryPages
         return RejectTable.errorOf(RejectCode.UNKNOWN_ORDER, RejectTable.Request.QUERY, detail);
     }
 
-    /** Both lists are whole up to their limit, so the page is too. What is in both counts as the model has it. */
+    /**
+     * Both inputs are complete up to the limit, so the merged page is too. For an entry in both, the model's copy wins.
+     */
     private static <T> List<T> merge(
         final List<T> older, final List<T> kept, final HistoryQuery query, final Kind<T> kind)
     {
@@ -389,7 +384,10 @@ public final class HistoryPages
         return query.isOldestFirst() ? page.subList(0, size) : page.subList(page.size() - size, page.size());
     }
 
-    /** A list that silently lacks entries would be a wrong answer, so it is refused with what can be had. */
+    /**
+     * The error for a page with evicted entries. Omitting them silently would be wrong, so it names the available
+     * range.
+     */
     private static ApiException refusal(
         final HttpCall call, final HistoryPage<?> page, final String what, final String store, final String... bounds)
     {

@@ -25,8 +25,8 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * One request and its one reply. The request is read on the event loop; the reply may be given from any thread, once:
- * what comes after the first is dropped.
+ * One API request and its single response. The request is parsed on the event loop. Any thread may reply, and a second
+ * reply is dropped.
  */
 public final class HttpCall
 {
@@ -34,37 +34,21 @@ public final class HttpCall
     private static final String JSON = "application/json;charset=UTF-8";
     private static final String TEXT = "text/plain;charset=UTF-8";
 
-    /** Takes the finished reply, on whatever thread. */
+    /** Receives the finished response, on any thread. */
     public interface ReplySink
     {
-        /**
-         * Send a reply.
-         *
-         * @param httpStatus  of it.
-         * @param contentType of the body.
-         * @param body        of it.
-         */
         void send(int httpStatus, String contentType, String body);
 
-        /**
-         * Take a header of the reply. Called before {@link #send}.
-         *
-         * @param name  of it.
-         * @param value of it.
-         */
+        /** Adds a response header. Called before {@link #send}. */
         default void header(final String name, final String value)
         {
             // Not every protocol has headers.
         }
 
-        /**
-         * Take the error that the reply tells of. Called before {@link #send}.
-         *
-         * @param reason of the refusal.
-         */
+        /** Receives the error that the response reports. Called before {@link #send}. */
         default void error(final ApiException reason)
         {
-            // The reply says it all to a client.
+            // A client needs only the response body.
         }
     }
 
@@ -92,12 +76,12 @@ public final class HttpCall
     private FillLimits fillLimits;
     private int reservedRows;
 
-    /** How an error is written. */
+    /** The JSON format of an error. */
     public enum ErrorStyle
     {
         /** {@code {code,msg}}. */
         DIALECT,
-        /** The same, with the status and success fields that the ancestor's tools look at. */
+        /** {@code {code,msg}} and the {@code status}, {@code success} and {@code message} fields of the legacy API. */
         ANCESTOR
     }
 
@@ -109,7 +93,10 @@ public final class HttpCall
         this.sink = sink;
     }
 
-    /** One of several requests that came as one: of the same key, with parameters and an answer of its own. */
+    /**
+     * Creates a sub-request, such as one order of a batch. It shares the API key, and has its own parameters and
+     * response.
+     */
     HttpCall part(final int number, final Params ofPart, final ReplySink answer)
     {
         final HttpCall part = new HttpCall(method, path, ofPart, answer);
@@ -137,49 +124,36 @@ public final class HttpCall
         }
     }
 
-    /**
-     * Parameters of query and body.
-     *
-     * @return them.
-     */
+    /** The parameters of the query and the body. */
     public Params params()
     {
         return params;
     }
 
-    /**
-     * The account that the request is for: the key's, never a parameter.
-     *
-     * @return its id.
-     */
+    /** The account of the API key. It never comes from a parameter. */
     public long accountId()
     {
         return key.accountId();
     }
 
-    /** The key that asks; null on an open route. */
+    /** The request's API key; null on a public route. */
     ApiKey key()
     {
         return key;
     }
 
-    /** Whether the key may do something. */
     boolean permits(final Permission permission)
     {
         return key.permits(permission);
     }
 
-    /**
-     * Until when the request is good.
-     *
-     * @return microseconds since the epoch.
-     */
+    /** The end of the request's recvWindow, in microseconds since the epoch. */
     public long expiresAtUs()
     {
         return expiresAtUs;
     }
 
-    /** When the client says that it made the request, nanoseconds since the epoch. */
+    /** The client's timestamp on the request, in nanoseconds since the epoch. */
     long signedAtNs()
     {
         return signedAtNs;
@@ -204,13 +178,16 @@ public final class HttpCall
         return requester;
     }
 
-    /** Do a part of the work on the read model's thread, where a query counts towards its client's share. */
+    /** Runs work on the read model's thread, and charges a query's time to its client. */
     void runRead(final Runnable work)
     {
         run(Requester.Lane.QUERY == requester.lane() ? () -> readTimeLimits.run(requester.clientId(), work) : work);
     }
 
-    /** Claim room for a long answer until it is sent. Without room this throws. Only the first claim counts. */
+    /**
+     * Reserves space in the render queue until the response is sent, or throws if it is full. Only the first call
+     * counts.
+     */
     void reserve(final int rows)
     {
         if (0 == reservedRows && rows > RenderQueue.MAX_INLINE_ROWS)
@@ -232,7 +209,7 @@ public final class HttpCall
         renderQueue.execute(requester, () -> run(renderer));
     }
 
-    /** Reply with a JSON list. The rows must be immutable, as for {@link #render}. */
+    /** Replies with a JSON array. The rows must be immutable, as for {@link #render}. */
     <T> void replyList(final Collection<T> rows, final BiConsumer<JsonText, T> writer)
     {
         render(rows.size(), () ->
@@ -243,7 +220,7 @@ public final class HttpCall
         });
     }
 
-    /** The bytes that are equal in all copies of this request. */
+    /** Sets the bytes that are equal in all copies of this request. */
     void signedBytes(final Supplier<byte[]> bytes)
     {
         signedBytes = bytes;
@@ -272,13 +249,13 @@ public final class HttpCall
         return "/api/orders".equals(path) ? "/api/v1/order/create" : path.replace("/api/v1/user/", "/api/v1/");
     }
 
-    /** Have somebody told the status of the answer, just before it is sent. */
+    /** Sets a listener that gets the HTTP status just before the response is sent. */
     void whenAnswered(final IntConsumer listener)
     {
         answerListener = listener;
     }
 
-    /** Have the length of the answer reported, just before it is sent. */
+    /** Sets a listener that gets the body's length just before the response is sent. */
     void whenSized(final IntConsumer listener)
     {
         sizeListener = listener;
@@ -289,25 +266,24 @@ public final class HttpCall
         address = client;
     }
 
-    /** Where the client is; null when it is not known. */
+    /** The client's IP address, or null if unknown. */
     InetAddress address()
     {
         return address;
     }
 
-    /** Why the client asks for a change. */
     void reason(final String text)
     {
         reason = text;
     }
 
-    /** Why the client asks for a change; null when it does not say. */
+    /** The client's reason for an admin change, or null. */
     String reason()
     {
         return reason;
     }
 
-    /** The key, for the exchange's records, which have room for its first characters. */
+    /** The API key, truncated to the field of the exchange's audit record. */
     String requestedBy()
     {
         final String name = key.key();
@@ -330,10 +306,7 @@ public final class HttpCall
     }
 
     /**
-     * A time in the unit that the client asked for. Every time in an answer goes through here.
-     *
-     * @param timeNs nanoseconds since the epoch.
-     * @return milliseconds or microseconds since the epoch.
+     * Converts nanoseconds since the epoch to the client's time unit. Every timestamp in a response goes through here.
      */
     public long time(final long timeNs)
     {
@@ -355,19 +328,19 @@ public final class HttpCall
         acceptedTypes = null == types ? "" : types.toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the client names a type of content. One that takes anything does not. */
+    /** Whether the {@code Accept} header names the content type. A wildcard does not count. */
     boolean accepts(final String contentType)
     {
         return acceptedTypes.contains(contentType);
     }
 
-    /** A header of the reply, to be told before it. */
+    /** Adds a response header. Call it before replying. */
     void header(final String name, final long value)
     {
         header(name, Long.toString(value));
     }
 
-    /** A header of the reply, to be told before it. */
+    /** Adds a response header. Call it before replying. */
     void header(final String name, final String value)
     {
         sink.header(name, value);
@@ -378,59 +351,34 @@ public final class HttpCall
         errorStyle = style;
     }
 
-    /**
-     * Reply with 200.
-     *
-     * @param json body.
-     */
     public void reply(final JsonText json)
     {
         reply(200, json);
     }
 
-    /**
-     * Reply with a status.
-     *
-     * @param httpStatus of the reply.
-     * @param json       body.
-     */
     public void reply(final int httpStatus, final JsonText json)
     {
         send(httpStatus, JSON, json.toString());
     }
 
-    /**
-     * Reply with JSON that is written already.
-     *
-     * @param json body.
-     */
+    /** Replies with JSON that is already rendered. */
     public void replyJson(final String json)
     {
         send(200, JSON, json);
     }
 
-    /**
-     * Reply with plain text.
-     *
-     * @param httpStatus of the reply.
-     * @param text       body.
-     */
     public void replyText(final int httpStatus, final String text)
     {
         send(httpStatus, TEXT, text);
     }
 
-    /** Reply with 200 and a body of another kind. */
+    /** Replies with status 200 and any content type. */
     void reply(final String contentType, final String body)
     {
         send(200, contentType, body);
     }
 
-    /**
-     * Do a part of the work whose failure is the request's answer.
-     *
-     * @param work to do.
-     */
+    /** Runs work, and turns any exception from it into the error response. */
     public void run(final Runnable work)
     {
         try
@@ -449,11 +397,6 @@ public final class HttpCall
         }
     }
 
-    /**
-     * Reply with an error.
-     *
-     * @param error to reply with.
-     */
     public void fail(final ApiException error)
     {
         if (error.retryAfterSeconds() > 0)

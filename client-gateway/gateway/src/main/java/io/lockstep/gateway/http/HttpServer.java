@@ -23,9 +23,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The HTTP/1.1 server. One request of a connection at a time: the next is served when the one before it is answered, so
- * pipelined requests are answered in order, and a connection with too many of them is not read from. Connections,
- * headers and bodies are bounded.
+ * The HTTP/1.1 server, on Netty. Each connection serves one request at a time, so pipelined requests are answered in
+ * order, and a connection with too many of them is not read. Connections, headers and bodies are bounded.
  */
 public final class HttpServer implements AutoCloseable
 {
@@ -33,23 +32,13 @@ public final class HttpServer implements AutoCloseable
     private static final long CLOSE_SECONDS = 5;
     private static final int MAX_ATTEMPTS = 10;
     private static final int MIN_READ_BYTES = 2 * 1024;
-    /** Read from one connection before the others get their turn. It bounds the frames that are decoded in a row. */
+    /** Bytes read from one connection before the others get their turn. It bounds the frames decoded in a row. */
     private static final int MAX_READ_BYTES = 16 * 1024;
 
     private final EventLoopGroup group;
     private final List<Channel> servers;
 
-    /**
-     * A server that is listening when this returns.
-     *
-     * @param hosts          to bind: addresses and names, separated by commas. Of a name all addresses are bound.
-     * @param port           to bind, the same on each; 0 for any.
-     * @param eventLoops     threads.
-     * @param maxConnections open at most; what comes beyond is closed.
-     * @param maxBodyBytes   of a request.
-     * @param gate           that answers.
-     * @param tls            for HTTPS; null for HTTP.
-     */
+    /** Starts a server without protocol upgrades or a limit per address. */
     public HttpServer(
         final String hosts,
         final int port,
@@ -65,15 +54,11 @@ public final class HttpServer implements AutoCloseable
     }
 
     /**
-     * A server that also speaks another protocol. It is listening when this returns.
+     * Starts a server, which is listening on return.
      *
-     * @param hosts          to bind: addresses and names, separated by commas. Of a name all addresses are bound.
-     * @param port           to bind, the same on each; 0 for any.
-     * @param eventLoops     threads.
-     * @param limits         of the connections.
-     * @param gate           that answers.
-     * @param tls            for HTTPS; null for HTTP.
-     * @param upgrade        that takes connections over.
+     * @param hosts comma-separated addresses and names. All addresses of a name are bound.
+     * @param port the same on every address; 0 for an ephemeral port.
+     * @param tls null for plain HTTP.
      */
     public HttpServer(
         final String hosts,
@@ -110,7 +95,7 @@ public final class HttpServer implements AutoCloseable
         }
     }
 
-    /** Of a name like localhost only those that this machine has: some have ::1 in their files, but no IPv6. */
+    /** Keeps only a name's local addresses: some machines list ::1 for localhost but have no IPv6. */
     private static Set<InetAddress> addressesOf(final String hosts)
     {
         final Set<InetAddress> addresses = new LinkedHashSet<>();
@@ -137,7 +122,7 @@ public final class HttpServer implements AutoCloseable
         return addresses;
     }
 
-    /** A port that is free on one address may be taken on the next; when any will do, another is tried. */
+    /** An ephemeral port that is free on one address may be taken on the next, so this retries with another. */
     private static List<Channel> bind(
         final ServerBootstrap bootstrap, final Set<InetAddress> addresses, final int port)
     {
@@ -174,28 +159,23 @@ public final class HttpServer implements AutoCloseable
         return ((InetSocketAddress)channel.localAddress()).getPort();
     }
 
-    /**
-     * Where it listens.
-     *
-     * @return the port.
-     */
     public int port()
     {
         return portOf(servers.get(0));
     }
 
-    /** Take no more connections. Whoever is cut off then finds out at once that nobody listens, and tries elsewhere. */
+    /** Stops accepting connections, so that a disconnected client fails fast and tries another gateway. */
     public void stopListening()
     {
         servers.forEach((server) -> server.close().syncUninterruptibly());
     }
 
-    /** Take no more connections, send the replies that are there, and stop. */
+    /** Stops accepting connections, sends the queued responses, and shuts down. */
     @Override
     public void close()
     {
         stopListening();
-        // Shutting down closes connections before it runs what waits; the replies that wait go out first.
+        // Netty's shutdown closes connections before it runs queued tasks, so drain the queued responses first.
         group.forEach((eventLoop) ->
             eventLoop.submit(servers::size).awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS));
         group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)

@@ -9,8 +9,8 @@ import io.lockstep.projection.OrderState;
 import java.math.BigDecimal;
 
 /**
- * Reads the definition of an instrument. It refuses whatever the exchange would refuse, because only here can the
- * answer name the parameter, its limit and its value. Stateless.
+ * Parses the definition of an instrument. It repeats the exchange's validation, because only the gateway's error can
+ * name the parameter, its limit and its value. Stateless.
  */
 final class InstrumentParams
 {
@@ -110,7 +110,7 @@ final class InstrumentParams
         }
     }
 
-    /** The smallest fill moves whole units of both assets. */
+    /** The smallest fill must move whole minor units of both assets. */
     private static void requireWhole(
         final String name, final String what, final BigDecimal amount, final Asset asset)
     {

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The instruments that a request for market data is about. Immutable.
+ * The instruments that a market data request selects.
  *
- * @param named  those of {@code symbol} or {@code symbols}; null for all.
- * @param isOne  whether {@code symbol} was sent, which asks for an object instead of a list.
- * @param status that they must have; null for any.
+ * @param named the instruments in {@code symbol} or {@code symbols}; null for all.
+ * @param isOne whether {@code symbol} was sent, which asks for an object instead of an array.
+ * @param status the required status; null for any.
  */
 record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus status)
 {
@@ -42,7 +42,10 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         return new InstrumentSelection(null == symbols ? null : distinct(symbols, instruments), false, status);
     }
 
-    /** By instrument, because a symbol has several spellings. No list is thus longer than that of all markets. */
+    /**
+     * Detects repeats by instrument, because a symbol has several spellings. This bounds the list by the number of
+     * markets.
+     */
     private static List<Instrument> distinct(final String symbols, final Function<String, Instrument> instruments)
     {
         final Map<Integer, Instrument> byId = new LinkedHashMap<>();
@@ -59,13 +62,13 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         return List.copyOf(byId.values());
     }
 
-    /** How many instruments there are before their status is looked at. */
+    /** The number of instruments before filtering by status. */
     int size(final ReferenceData referenceData)
     {
         return null == named ? referenceData.instruments().size() : named.size();
     }
 
-    /** The instruments as they are in the model, not as they were when the request was read. */
+    /** The selected instruments in their current state, which may have changed since the request was parsed. */
     List<Instrument> in(final ReferenceData referenceData)
     {
         final Collection<Instrument> wanted = null == named ? referenceData.instruments() : named;
@@ -87,7 +90,7 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         return selected;
     }
 
-    /** A JSON list of strings. */
+    /** Parses a JSON array of strings. */
     static List<String> strings(final String name, final String json)
     {
         final List<String> strings = new ArrayList<>();
@@ -107,7 +110,7 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         }
         catch (final IOException ex)
         {
-            // What is no JSON is no list either.
+            // Malformed JSON gets the same error, below.
         }
         throw ApiErrors.invalid(name, "must be a JSON list of strings, such as [\"BTCUSDT\"]");
     }

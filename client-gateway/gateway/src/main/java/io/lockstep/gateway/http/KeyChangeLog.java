@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The API key changes that this gateway has made lately, by request. They do not pass the cluster, which recognises
- * all other copies. A copy of a rotation would void the secret that the first one returned. Thread-safe.
+ * Deduplicates API key changes by request. They bypass the cluster, which deduplicates all other requests. A replayed
+ * rotation would otherwise void the secret that the first one returned. Thread-safe.
  */
 final class KeyChangeLog
 {
-    /** Longer than any recvWindow, by the timestamps of the requests. */
+    /** Longer than any recvWindow; measured by the requests' timestamps. */
     private static final long RETENTION_NS = TimeUnit.MINUTES.toNanos(3);
 
     private final Map<RequestKey, String> changedKeys = new LinkedHashMap<>();

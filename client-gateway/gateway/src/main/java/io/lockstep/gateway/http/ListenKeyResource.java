@@ -7,7 +7,7 @@ import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeys;
 import io.lockstep.gateway.security.Permission;
 
-/** Listen keys, which older clients read their account's stream by. */
+/** The routes for listen keys, with which older clients open their account's stream. */
 final class ListenKeyResource
 {
     private static final String PATH = "/api/v3/userDataStream";
@@ -45,7 +45,7 @@ final class ListenKeyResource
     private String open(final ApiKey key)
     {
         final String name = listenKeys.open(key);
-        // A revocation since the request was admitted has found no listen key to close.
+        // The API key may have been revoked after the request was admitted, but before this listen key existed.
         if (key != keys.find(key.key()))
         {
             listenKeys.close(name);

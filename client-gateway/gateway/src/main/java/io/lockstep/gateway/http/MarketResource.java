@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/** What everybody may know: time, instruments, price levels. */
+/** The routes for server time, exchange information, order book depth and order rate counts. */
 final class MarketResource extends Resource
 {
     private static final int DEFAULT_DEPTH = 100;
@@ -38,7 +38,7 @@ final class MarketResource extends Resource
         router.open("GET", "/api/v3/exchangeInfo", this::exchangeInfo);
         router.open("GET", "/api/v3/depth", this::depth);
         router.signed("GET", "/api/v3/rateLimit/order", Permission.READ, this::orderCounts);
-        // Clients that trade more than spot load all markets at once, and fail without these.
+        // Client libraries that also trade futures load all markets at once, and fail without these routes.
         router.open("GET", "/fapi/v1/exchangeInfo", this::noFutures);
         router.open("GET", "/dapi/v1/exchangeInfo", this::noFutures);
     }
@@ -90,7 +90,7 @@ final class MarketResource extends Resource
         });
     }
 
-    /** Whether the markets of this exchange, which are all spot markets, are among those asked for. */
+    /** Whether the {@code permissions} filter includes spot markets, the only kind that this exchange has. */
     private static boolean areSpotPermissions(final Params params)
     {
         final String text = params.optional("permissions");
@@ -211,7 +211,7 @@ final class MarketResource extends Resource
     {
         call.params().mandatory("symbol");
         final InstrumentSelection selection = InstrumentSelection.of(call.params(), this::instrumentOf);
-        // The dialect gives all levels there are to whoever asks for more.
+        // As at Binance, a limit above the maximum is capped and not rejected.
         final int limit = (int)Math.min(
             MAX_DEPTH, call.params().optionalLong("limit", 1, Integer.MAX_VALUE, DEFAULT_DEPTH));
         call.params().requireAllRead();

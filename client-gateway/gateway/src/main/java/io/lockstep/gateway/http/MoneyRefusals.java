@@ -9,7 +9,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 
-/** Says of a refused movement of money which limit it broke, and with which value. Stateless. */
+/** Explains a rejected transfer by the limit that it broke and the offending value. Stateless. */
 final class MoneyRefusals
 {
     private MoneyRefusals()
@@ -17,13 +17,9 @@ final class MoneyRefusals
     }
 
     /**
-     * The detail of a refusal.
+     * The error detail, or null if there is nothing to add.
      *
-     * @param movement that was refused.
-     * @param outcome  of it.
-     * @param data     assets.
-     * @param model    as it was after the refusal; null when it is not there in time.
-     * @return limit and value; null when there is nothing to add.
+     * @param model the read model after the reject; null if it was not available in time.
      */
     static String detail(
         final MoveMoney movement, final Outcome outcome, final ReferenceData data, final ReadModel model)
@@ -51,7 +47,7 @@ final class MoneyRefusals
         };
     }
 
-    /** The cluster tells the balance that was too low. The model may have a later one. */
+    /** Prefers the balance in the cluster's reply, because the model may already show a later one. */
     private static String free(final Outcome outcome, final AccountView account, final Asset asset)
     {
         if (OrderState.NONE != outcome.available())

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Bounds connections without letting idle ones lock everybody else out: at a limit the one that has rested longest
- * makes room for the one that comes. A connection rests while no whole request of it is being answered. An address at
- * its own limit evicts only its own connections. Any thread.
+ * Limits connections without letting idle ones lock others out: at a limit, a new connection evicts the one that has
+ * been idle longest. A connection is idle while none of its requests is being answered. An address at its own limit
+ * evicts only its own connections. Thread-safe.
  */
 final class OpenConnections
 {
@@ -34,14 +34,14 @@ final class OpenConnections
         private int count;
     }
 
-    /** A limit per address of 0 is none. */
+    /** A limit per address of 0 means no limit. */
     OpenConnections(final int limit, final int limitPerAddress)
     {
         this.limit = limit;
         this.limitPerAddress = 0 == limitPerAddress ? Integer.MAX_VALUE : limitPerAddress;
     }
 
-    /** Null when the channel is no socket. */
+    /** Null if the channel is not a socket. */
     static InetAddress addressOf(final Channel channel)
     {
         return channel.remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
@@ -54,7 +54,7 @@ final class OpenConnections
         channel.closeFuture().addListener((future) -> remove(channel, address));
         if (null != leaving)
         {
-            // Its own thread decides: it may be answering a request by now.
+            // The evicted connection's event loop decides, because it may have become busy by now.
             leaving.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
         }
     }
@@ -74,7 +74,7 @@ final class OpenConnections
         return leaving;
     }
 
-    /** Throws 429 when all the connections that the channel's address may have are in use. */
+    /** Throws a 429 if the channel's address has all its permitted connections in use. */
     synchronized void requireRoom(final Channel channel)
     {
         final Client client = byChannel.get(channel);

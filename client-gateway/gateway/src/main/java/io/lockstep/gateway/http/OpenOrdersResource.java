@@ -11,7 +11,7 @@ import io.lockstep.projection.ReferenceData;
 
 import java.util.List;
 
-/** An account's open orders by id, whole or in pages. An answer is never cut short silently. */
+/** Lists an account's open orders by id, in full or in pages. A response is never truncated silently. */
 final class OpenOrdersResource extends Resource
 {
     /** About 45 MB of JSON. */

@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Several orders in one request: each is handled and answered as if it had come alone. */
+/** The batch routes. Each order of a batch is handled and answered as if it had been sent alone. */
 final class OrderBatchResource extends Resource
 {
     static final int MAX_ORDERS = 20;
@@ -80,7 +80,7 @@ final class OrderBatchResource extends Resource
         });
     }
 
-    /** All are sent before the first answer is there. The last answer completes the reply, on whatever thread. */
+    /** Sends all commands without waiting for replies. The last reply completes the response, on its own thread. */
     private static <T> void handleEach(
         final HttpCall call, final List<T> batch, final BiConsumer<HttpCall, T> handler)
     {

@@ -38,13 +38,13 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
-/** Orders in the dialect: cancel and replace in one, shrink in place, cancel all. */
+/** The Binance routes that replace, amend or mass-cancel orders, and the dead man's switch. */
 final class OrderChangeResource extends Resource
 {
-    /** Whatever depends on a cancelled order is cancelled with it. */
+    /** The close reasons of a mass cancel. Orders that depend on a cancelled order are cancelled with it. */
     private static final Set<CloseReason> MASS_CANCELLED =
         EnumSet.of(CloseReason.MASS_CANCEL, CloseReason.ORDER_LIST);
-    /** The number of cancelled orders, which may be more than the answer lists. */
+    /** The header with the number of cancelled orders, which may exceed the number that the response lists. */
     private static final String CANCELLED_ORDERS = "X-Cancelled-Orders";
     private static final long MAX_COUNTDOWN_MS = TimeUnit.DAYS.toMillis(1);
     private static final int EVERYWHERE = 0;
@@ -70,7 +70,7 @@ final class OrderChangeResource extends Resource
         router.signed("POST", "/api/v3/countdownCancelAll", Permission.TRADE, this::cancelAllAfter);
     }
 
-    /** What the client asked for, to answer with. */
+    /** A parsed cancel-replace request. */
     private record Replacement(OrderResource.Cancellation cancel, NewOrder order, OrderJson.Detail detail)
     {
         Instrument instrument()
@@ -127,7 +127,8 @@ final class OrderChangeResource extends Resource
 
     private void replaceOnItsSide(final HttpCall call, final Replacement wanted)
     {
-        // The cluster's command has no side: the new order is on the old one's, so another must be refused here.
+        // The cluster's command has no side: the new order inherits the old one's. So a different side is rejected
+        // here.
         readThen(call, (model) ->
         {
             final OrderState old = wanted.old().find(accountOf(model, call));
@@ -196,7 +197,7 @@ final class OrderChangeResource extends Resource
             (error) -> failed(call, error, isOldOrder));
     }
 
-    /** A refusal leaves the old order as it was; the dialect wants to know which half would not do. */
+    /** A reject leaves the old order unchanged. Binance's format reports which half of the replacement failed. */
     private static void failed(final HttpCall call, final ApiException error, final boolean isOldOrder)
     {
         if (BAD_REQUEST != error.httpStatus() || RejectCode.STALE_REQUEST == error.reject())
@@ -238,7 +239,7 @@ final class OrderChangeResource extends Resource
         }
     }
 
-    /** The answer tells of the new order; the old one is in the model, if that is there in time. */
+    /** The outcome describes the new order. The old one is read from the model, if that is available in time. */
     private void replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
     {
         withFills(call, wanted.detail(), outcome, (fills) ->
@@ -300,7 +301,7 @@ final class OrderChangeResource extends Resource
             amend(call, instrument, name, quantity, newClientOrderId, name.clientOrderId());
             return;
         }
-        // The answer tells the old id too.
+        // The response includes the old client order id, so look it up first.
         readThen(call, (model) ->
         {
             final OrderState old = name.find(accountOf(model, call));
@@ -340,7 +341,7 @@ final class OrderChangeResource extends Resource
             }));
     }
 
-    /** A retry, and each copy of it, is answered as the amendment that gave the order this quantity. */
+    /** A retry, and each copy of it, is answered with the amendment that gave the order this quantity. */
     private static Optional<OrderAmendment> amendmentOf(
         final Outcome repeat, final long quantity, final ReadModel model)
     {
@@ -388,13 +389,13 @@ final class OrderChangeResource extends Resource
         });
     }
 
-    /** The orders' ends are the last events of the command. */
+    /** The orders' cancellations are the last events of the command. */
     private static long firstEventSeq(final Outcome outcome)
     {
         return outcome.eventSeq() - outcome.affectedOrders() + 1;
     }
 
-    /** An earlier copy of the request has cancelled the orders, so only the history has them. */
+    /** An earlier copy of the request cancelled the orders, so they must be read from the history. */
     private void cancelledBefore(final HttpCall call, final Outcome outcome, final Instrument instrument)
     {
         readThenOr(
@@ -419,7 +420,7 @@ final class OrderChangeResource extends Resource
             });
     }
 
-    /** Orders of a list are told with it, in the place of the first. */
+    /** An order list appears once, with all its orders, at the position of its first order. */
     private static JsonText cancelled(
         final HttpCall call,
         final List<OrderState> orders,

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rules of an instrument that an order breaks, each with its limit and the order's value. The exchange decides;
- * this is for test orders and for the words of a refusal. Used for one order, then thrown away.
+ * Finds the instrument filters that an order breaks, each with its limit and the order's value. The exchange makes the
+ * real decision; this serves test orders and the details of rejects.
  */
 final class OrderFilters
 {
@@ -29,7 +29,7 @@ final class OrderFilters
     private final Instrument instrument;
     private final List<Failure> failures = new ArrayList<>();
 
-    /** A rule that is broken. The filter is the dialect's, where the reject code alone does not tell it. */
+    /** A broken rule. {@code filter} is Binance's filter name if the reject code does not imply it, otherwise null. */
     record Failure(RejectCode reject, String filter, String detail)
     {
         ApiException error()
@@ -47,12 +47,9 @@ final class OrderFilters
     }
 
     /**
-     * Check an order.
+     * The rules that an order breaks, in the order of the exchange's checks.
      *
-     * @param order      to check.
-     * @param instrument that it is for.
-     * @param model      for the last price, open orders and time; null leaves out the rules that need them.
-     * @return what it breaks, in the order of the exchange's checks.
+     * @param model supplies the last price, the open orders and the time; null skips the rules that need them.
      */
     static List<Failure> failures(final OrderRequest order, final Instrument instrument, final ReadModel model)
     {
@@ -110,7 +107,7 @@ final class OrderFilters
         }
     }
 
-    /** The band is around the last trade; before the first one only the exchange knows its middle. */
+    /** The band is centred on the last trade. Before the first trade, only the exchange knows its centre. */
     private void checkBand(final ReadModel model)
     {
         final List<TradeView> last = model.book(instrument.instrumentId()).trades(1);
@@ -217,7 +214,7 @@ final class OrderFilters
         }
     }
 
-    /** What an order is worth in the quote asset; null for a market order by quantity, which only the book can tell. */
+    /** An order's value in the quote asset; null for a market order by quantity, whose value depends on the book. */
     static BigDecimal notional(final OrderRequest order, final Instrument instrument)
     {
         final long price = OrderState.NONE != order.price() ? order.price() : order.stopPrice();

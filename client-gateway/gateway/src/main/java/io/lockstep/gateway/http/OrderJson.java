@@ -16,10 +16,10 @@ import io.lockstep.sbe.common.Side;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How orders and fills are written, in the dialect and as the ancestor did. Stateless. */
+/** Writes orders and fills as JSON. Stateless. */
 final class OrderJson
 {
-    /** How much of a new order the client wants to be told. */
+    /** The response type that {@code newOrderRespType} selects. */
     enum Detail
     {
         ACK, RESULT, FULL
@@ -42,13 +42,13 @@ final class OrderJson
         return json;
     }
 
-    /** The fills that an answer lists. */
+    /** The number of fills that the response lists. */
     static int rows(final Detail detail, final List<FillReport> fills)
     {
         return Detail.FULL == detail && null != fills ? fills.size() : 0;
     }
 
-    /** An order without a list of fills is told without them: an empty list would say that there are none. */
+    /** If {@code fills} is null the field is omitted, because an empty array would claim that there are none. */
     static void placed(
         final HttpCall call,
         final JsonText json,
@@ -103,7 +103,7 @@ final class OrderJson
         json.endObject();
     }
 
-    /** Only a repeat has the field, so a first answer has Binance's fields alone. */
+    /** Only a duplicate has the field, so a first response has Binance's fields alone. */
     static JsonText duplicate(final JsonText json, final Outcome outcome)
     {
         return outcome.isDuplicate() ? json.field("duplicate", true) : json;
@@ -229,7 +229,7 @@ final class OrderJson
             .endObject();
     }
 
-    /** The ancestor's words for a status. */
+    /** The legacy API's name of the order's status. */
     static String ancestorStatus(final OrderState order)
     {
         return switch (order.status())
@@ -300,7 +300,7 @@ final class OrderJson
         }
     }
 
-    /** The cluster still knows orders that the model has dropped, but not their stop price. */
+    /** The cluster still reports orders that the model has evicted, but without their stop price. */
     private static boolean isStopPriceUnknown(final OrderState order)
     {
         return null == order.selfTradePrevention() && order.isConditional();
@@ -326,7 +326,7 @@ final class OrderJson
         return OrderState.statusName(order.status(), order.closeReason());
     }
 
-    /** A fee is taken from what is received; a report without a fee names no asset. */
+    /** A report without a fee names no fee asset. It defaults to the received asset, from which fees are taken. */
     private static Asset feeAsset(
         final ReferenceData data, final int assetId, final Side side, final Instrument instrument)
     {

@@ -9,14 +9,14 @@ import io.lockstep.sbe.common.ContingencyType;
 
 import java.util.List;
 
-/** How order lists are written in the dialect. Stateless. */
+/** Writes order lists in Binance's format. Stateless. */
 final class OrderListJson
 {
     private OrderListJson()
     {
     }
 
-    /** Begins the object of a list; the caller ends it. */
+    /** Opens the list's JSON object; the caller closes it. */
     static void begin(
         final HttpCall call,
         final JsonText json,
@@ -58,7 +58,7 @@ final class OrderListJson
         json.endArray();
     }
 
-    /** A list and those of its orders that were cancelled. */
+    /** Writes a list and its cancelled orders. */
     static void cancelled(
         final HttpCall call,
         final JsonText json,

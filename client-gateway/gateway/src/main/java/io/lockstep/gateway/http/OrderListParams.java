@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The dialect's parameters of order lists, in its current form and in the one before. What the numbers are worth is the
- * exchange's to judge. Any thread.
+ * Parses Binance's order list parameters, in the current and the deprecated form. The exchange validates the values.
+ * Thread-safe.
  */
 final class OrderListParams
 {
@@ -29,7 +29,7 @@ final class OrderListParams
     private static final Set<OrderType> PROFIT =
         Set.of(OrderType.LIMIT_MAKER, OrderType.TAKE_PROFIT, OrderType.TAKE_PROFIT_LIMIT);
     private static final Set<OrderType> LOSS = Set.of(OrderType.STOP_LOSS, OrderType.STOP_LOSS_LIMIT);
-    /** Longest id to which the number of an order can be added. */
+    /** The longest list id that leaves room for an order's number as a suffix. */
     private static final int MAX_STEM_LENGTH = 34;
 
     private final ClientOrderIds clientOrderIds;
@@ -39,7 +39,7 @@ final class OrderListParams
         this.clientOrderIds = clientOrderIds;
     }
 
-    /** What the parameters of one order of a list are called. */
+    /** The parameter names of one order in a list. */
     private record Names(
         String price,
         String stopPrice,
@@ -55,7 +55,7 @@ final class OrderListParams
         }
     }
 
-    /** The list to fill in, and what its orders have in common. */
+    /** The list being built, and the terms that its orders share. */
     private record Terms(
         OrderListRequest list,
         long accountId,
@@ -65,7 +65,7 @@ final class OrderListParams
         SelfTradePrevention selfTradePrevention,
         String clientListId)
     {
-        /** The same for orders of another side and quantity. */
+        /** A copy with another side and quantity. */
         Terms of(final Params params, final String sideName, final String quantityName)
         {
             return new Terms(
@@ -74,14 +74,14 @@ final class OrderListParams
         }
     }
 
-    /** One order above the market's price and one below it. */
+    /** One-cancels-the-other: one order above the market price and one below it. */
     NewOrderList oco(final HttpCall call, final Instrument instrument)
     {
         final Terms terms = terms(call, instrument, "side", "quantity");
         return list(terms, ContingencyType.OCO, pair(call.params(), terms, "above", "below", 1));
     }
 
-    /** The order that takes the profit comes first, whichever side it is on. */
+    /** The take-profit order comes first, whichever side it is on. */
     private List<NewOrder> pair(
         final Params params, final Terms terms, final String above, final String below, final int number)
     {
@@ -99,7 +99,7 @@ final class OrderListParams
                 order(params, terms, aboveType, aboveNames, number + 1));
     }
 
-    /** A working order, and one that is placed when that is filled. */
+    /** One-triggers-the-other: a working order, and a pending order that is placed when the first is filled. */
     NewOrderList oto(final HttpCall call, final Instrument instrument)
     {
         final Params params = call.params();
@@ -110,7 +110,7 @@ final class OrderListParams
             order(params, pending, OrderParams.type(params, "pendingType"), Names.after("pending"), 2)));
     }
 
-    /** A working order, and a pair that is placed when that is filled. */
+    /** A working order, and an OCO pair that is placed when the working order is filled. */
     NewOrderList otoco(final HttpCall call, final Instrument instrument)
     {
         final Params params = call.params();
@@ -126,7 +126,7 @@ final class OrderListParams
         return order(params, terms, type(params, "workingType", WORKING), Names.after("working"), 1);
     }
 
-    /** A LIMIT_MAKER order, and a stop order that has a limit price or none. */
+    /** The deprecated OCO form: a LIMIT_MAKER order, and a stop order with an optional limit price. */
     NewOrderList legacyOco(final HttpCall call, final Instrument instrument)
     {
         final Params params = call.params();
@@ -227,7 +227,9 @@ final class OrderListParams
         return 1 == number ? list.first() : 2 == number ? list.second() : list.third();
     }
 
-    /** A list that is sent again with its id must have the same orders, or it would be placed twice. */
+    /**
+     * Derives an order's id from the list's id. A retried list must have identical orders, or it would be placed twice.
+     */
     private static String idOf(final String clientListId, final int number)
     {
         final String stem = clientListId.length() <= MAX_STEM_LENGTH ? clientListId :

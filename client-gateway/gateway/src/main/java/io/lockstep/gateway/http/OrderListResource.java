@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** Order lists in the dialect: place, cancel, look at. */
+/** The Binance routes that place, cancel and query order lists. */
 final class OrderListResource extends Resource
 {
     private static final int DEFAULT_LISTS = 500;
@@ -97,14 +97,14 @@ final class OrderListResource extends Resource
         return json.endArray().endObject();
     }
 
-    /** Without the model the orders are known by the command, and their ids by that of the first. */
+    /** The fallback without the model: the orders come from the command, and their ids follow the first order's. */
     private static JsonText placed(
         final HttpCall call, final NewOrderList command, final Outcome outcome, final Instrument instrument)
     {
         final JsonText json = new JsonText();
         if (outcome.isDuplicate())
         {
-            // The ids that the gateway has made up for this copy are not those of the list.
+            // The ids that the gateway generated for this copy may differ from those of the placed list.
             throw ApiErrors.outcomeUnknown();
         }
         long orderId = outcome.order().orderId();
@@ -246,7 +246,7 @@ final class OrderListResource extends Resource
         });
     }
 
-    /** From an id on by id; within times by the time of placing; else the newest. */
+    /** Pages from {@code fromId} by id, or within a time range by placement time. With neither, returns the newest. */
     private void all(final HttpCall call)
     {
         final long fromId = call.params().optionalId("fromId", NO_ID);

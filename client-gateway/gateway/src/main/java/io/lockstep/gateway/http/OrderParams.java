@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The dialect's parameters of an order: which each type must have, may have and must not have, read strictly. What the
- * numbers are worth is the exchange's to judge. Any thread.
+ * Parses Binance's order parameters strictly: each order type has mandatory, optional and forbidden ones. The exchange
+ * validates the values. Thread-safe.
  */
 final class OrderParams
 {
@@ -55,10 +55,10 @@ final class OrderParams
     }
 
     /**
-     * An order named by either of its ids.
+     * Identifies an order by its order id, its client order id, or both.
      *
-     * @param orderId       of it, or {@link OrderState#NONE}.
-     * @param clientOrderId of it, or null.
+     * @param orderId {@link OrderState#NONE} if absent.
+     * @param clientOrderId null if absent.
      */
     record OrderName(long orderId, String clientOrderId)
     {
@@ -73,7 +73,7 @@ final class OrderParams
             return OrderState.NONE != orderId && null != clientOrderId;
         }
 
-        /** Refuse an order that has only one of the two ids that were sent. */
+        /** Rejects an order that matches only one of the two ids that were sent. */
         void requireNames(final OrderState order, final RejectTable.Request request)
         {
             if (hasBoth() && !clientOrderId.equals(order.clientOrderId()))
@@ -97,7 +97,7 @@ final class OrderParams
         return name;
     }
 
-    /** The error when no order is named. */
+    /** The error when neither id was sent. */
     static ApiException unnamed(final String idName, final String clientIdName)
     {
         return ApiErrors.badRequest(
@@ -113,7 +113,7 @@ final class OrderParams
             .instrumentId(instrument.instrumentId())
             .side(side(params, "side"))
             .orderType(type(params, "type"));
-        // Each type reads its own terms, and says at what distance the order follows the price.
+        // Each type parses its own terms, and returns the trailing stop's distance or 0.
         final int trailingDelta = switch (order.orderType())
         {
             case MARKET -> market(params, instrument, order);
@@ -125,7 +125,7 @@ final class OrderParams
         return new NewOrder(order.clientOrderId(clientOrderId(params)), trailingDelta, false);
     }
 
-    /** Clients mark orders with these for their own books. The exchange keeps neither. */
+    /** Clients tag orders with these for their own bookkeeping. They are validated and then dropped. */
     private static void checkStrategy(final Params params)
     {
         params.optionalLong("strategyId", 0, Long.MAX_VALUE, 0);
@@ -210,7 +210,7 @@ final class OrderParams
         return trailingDelta;
     }
 
-    /** Basis points at which a stop order follows the price, or 0. */
+    /** The distance of a trailing stop in basis points, or 0 for any other order. */
     static int trailingDelta(final Params params, final String name)
     {
         final int delta = (int)params.optionalLong(name, 0, Integer.MAX_VALUE, NOT_TRAILING);
@@ -228,14 +228,14 @@ final class OrderParams
         return delta;
     }
 
-    /** An order that follows the price may do without. */
+    /** A trailing stop needs no stop price. */
     private static long stopPrice(final Params params, final Instrument instrument, final int trailingDelta)
     {
         return 0 == trailingDelta || params.has("stopPrice") ? price(params, "stopPrice", instrument) :
             OrderState.NONE;
     }
 
-    /** A price that must be there; one with more decimals than the market has is off its tick. */
+    /** A mandatory price. More decimals than the market has count as a tick size violation. */
     static long price(final Params params, final String name, final Instrument instrument)
     {
         refuseFraction(
@@ -244,7 +244,7 @@ final class OrderParams
         return params.mandatoryDecimal(name, instrument.priceScale());
     }
 
-    /** A quantity that must be there; one with more decimals than the market has is off its step. */
+    /** A mandatory quantity. More decimals than the market has count as a step size violation. */
     static long quantity(final Params params, final String name, final Instrument instrument)
     {
         refuseFraction(
@@ -253,7 +253,7 @@ final class OrderParams
         return params.mandatoryDecimal(name, instrument.quantityScale());
     }
 
-    /** More decimals than even the asset has are another error of the dialect: too much precision. */
+    /** More decimals than even the asset has pass here, because Binance reports them as "too much precision". */
     private static void refuseFraction(
         final Params params,
         final String name,
@@ -280,7 +280,7 @@ final class OrderParams
         return choice(name, params.mandatory(name), TIMES, -1115, "Invalid timeInForce.");
     }
 
-    /** The dialect's LIMIT_MAKER has no time in force; ours may end by itself. */
+    /** Binance's LIMIT_MAKER takes no time in force. This exchange also accepts GTD. */
     private static TimeInForce makerTime(final Params params)
     {
         if (!params.has("timeInForce"))

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-/** Orders in the dialect: place, cancel, look at. */
+/** The Binance routes that place, test, cancel and query single orders. */
 final class OrderResource extends Resource
 {
     private static final int DEFAULT_ORDERS = 500;
@@ -39,12 +39,9 @@ final class OrderResource extends Resource
     }
 
     /**
-     * An order to cancel.
+     * A parsed cancel request.
      *
-     * @param instrument  where.
-     * @param name        of the order.
-     * @param cancelId    that the client gives to the cancel; may be null.
-     * @param restriction on the order's status.
+     * @param cancelId the client's id for the cancel itself; may be null.
      */
     record Cancellation(
         Instrument instrument, OrderParams.OrderName name, String cancelId, CancelRestriction restriction)
@@ -90,8 +87,8 @@ final class OrderResource extends Resource
     }
 
     /**
-     * A client that has cancelled an order may use its id for the next one. A request that it signed before the cancel
-     * is a late retry of the first, and gets the cancelled order.
+     * A client may reuse the id of an order that it has cancelled. A request signed before that cancel is a late retry
+     * of the first order, and is answered with the cancelled order.
      */
     private void placeAgain(
         final HttpCall call, final NewOrder order, final Outcome first, final Consumer<Outcome> answer)
@@ -121,7 +118,7 @@ final class OrderResource extends Resource
             asBefore);
     }
 
-    /** An earlier copy of the request may have found the order open. Its answer stands. */
+    /** An earlier copy of the request may have found the order still open. Its verdict stands. */
     private static boolean isIdStillTaken(final Outcome again)
     {
         return RejectCode.DUPLICATE_CLIENT_ORDER_ID == again.reject();
@@ -136,7 +133,7 @@ final class OrderResource extends Resource
         };
     }
 
-    /** Whether the order would pass the instrument's filters; the cluster is not asked. */
+    /** Checks an order against the instrument's filters, without asking the cluster. */
     private void check(final HttpCall call)
     {
         final Instrument instrument = mandatoryInstrument(call);
@@ -187,7 +184,7 @@ final class OrderResource extends Resource
             }));
     }
 
-    /** The exchange cancels the whole list of an order. */
+    /** Cancelling an order of a list cancels the whole list, so the response then describes the list. */
     private void tellCancelled(
         final HttpCall call, final Cancellation wanted, final Outcome outcome, final OrderState order)
     {
@@ -218,7 +215,7 @@ final class OrderResource extends Resource
             });
     }
 
-    /** An order that was cancelled right after it came may lack terms that only the model tells. */
+    /** The report of an order cancelled right after its placement may lack terms, which the model supplies. */
     private void withTerms(final HttpCall call, final OrderState order, final Consumer<OrderState> reader)
     {
         if (null != order.selfTradePrevention())
@@ -275,7 +272,7 @@ final class OrderResource extends Resource
         });
     }
 
-    /** The store remembers all of them. */
+    /** Falls back to the CQL store, which keeps all orders. */
     private void queryOlder(final HttpCall call, final OrderParams.OrderName name, final Instrument instrument)
     {
         if (OrderState.NONE == name.orderId())
@@ -299,7 +296,10 @@ final class OrderResource extends Resource
         }));
     }
 
-    /** From an order id on by id; within times by the last change, so that no change is missed; else the newest. */
+    /**
+     * Pages from {@code orderId} by id, or within a time range by update time, so that no change is missed. With
+     * neither, returns the newest.
+     */
     private void allOrders(final HttpCall call)
     {
         final Instrument instrument = mandatoryInstrument(call);

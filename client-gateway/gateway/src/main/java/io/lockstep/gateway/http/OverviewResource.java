@@ -15,11 +15,11 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** What all processes tell of themselves, for the page of operators. It asks those that the configuration names. */
+/** Collects the metrics of the gateway and of the configured nodes and bridge, for the operations page. */
 public final class OverviewResource
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    /** Thousands of lines that the page does not show. */
+    /** Prefixes of thousands of metric lines that the page does not show. */
     private static final List<String> LEFT_OUT = List.of("#", "driver_", "archive_", "lockstep_gateway_requests_total");
 
     private final List<Endpoint> processes;
@@ -29,12 +29,9 @@ public final class OverviewResource
     private final HttpClient http;
 
     /**
-     * A resource.
-     *
-     * @param processes   whose metrics are read: nodes and bridge.
-     * @param ownMetrics  of the gateway.
-     * @param executor    that reads them, for it reads files.
-     * @param epochMicros server time, microseconds since the epoch.
+     * @param processes the status endpoints to scrape.
+     * @param executor runs {@code ownMetrics}, which reads files.
+     * @param epochMicros the server time, in microseconds since the epoch.
      */
     public OverviewResource(
         final List<Endpoint> processes,
@@ -72,7 +69,7 @@ public final class OverviewResource
         }), executor);
     }
 
-    /** The metrics; null when the process does not tell them. */
+    /** Scrapes a process. Completes with null if the scrape fails. */
     private CompletableFuture<String> ask(final Endpoint process)
     {
         final HttpRequest request =

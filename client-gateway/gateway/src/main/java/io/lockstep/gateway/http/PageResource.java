@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The trading page at {@code /}, where programs get a line of text, and the page of operators at {@code /operations}.
- * Their files are served from a folder that is named after their content, so that browsers may keep them for ever.
+ * Serves the trading page at {@code /} and the operations page at {@code /operations}. A client that does not ask for
+ * HTML gets a status line at {@code /}. The asset path contains a content hash, so browsers may cache assets forever.
  */
 final class PageResource extends Resource
 {
     private static final String INDEX = "index.html";
     private static final String OPERATIONS = "operations.html";
-    /** The form for an API key, which both pages have. */
+    /** The API key form, which both pages include. */
     private static final String KEYS = "keys.html";
     private static final String KEYS_MARK = "{keys}";
     private static final String FOLDER_MARK = "{folder}";
@@ -29,12 +29,12 @@ final class PageResource extends Resource
         "css", "text/css;charset=UTF-8",
         "js", "text/javascript;charset=UTF-8",
         "svg", "image/svg+xml");
-    /** Nothing but the files of the page, and no text that becomes markup. */
+    /** Allows only the page's own files, and forbids turning strings into markup. */
     private static final String CONTENT_SECURITY_POLICY =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
         "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; " +
         "require-trusted-types-for 'script'; trusted-types 'none'";
-    /** A class path cannot be listed. */
+    /** Listed by hand, because a class path cannot be enumerated. */
     private static final String[] FILES = {
         INDEX, "account-panels.js", "account.js", "api.js", "book-panel.js", "book.js", "candle-chart.js",
         "channel.js", "decimal.js", "depth-chart.js", "dom.js", "feed.js", "icon.svg", "key-panel.js", KEYS, "main.js",

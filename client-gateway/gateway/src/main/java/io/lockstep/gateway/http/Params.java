@@ -12,14 +12,13 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of one request, out of its query and its body. Each may be sent once in either; if it is in both, the
- * query's counts. Those that nothing reads make the request fail in {@link #requireAllRead()}, so that nothing a client
- * asks for is silently ignored. Errors are
- * {@link io.lockstep.gateway.ApiException}s that name the parameter. One request, one thread.
+ * The parameters of one request, from its query and its body. Each may appear once in either; if it is in both, the
+ * query wins. {@link #requireAllRead()} rejects parameters that no handler has read, so none is ignored silently.
+ * Errors are {@code ApiException}s that name the parameter. Not thread-safe.
  */
 public final class Params
 {
-    /** Characters and length of client order ids and transfer ids. */
+    /** The format of client order ids and transfer ids. */
     public static final Pattern REQUEST_ID = Pattern.compile("^[A-Za-z0-9-_.:/]{1,36}$");
 
     private static final int MAX_COUNT = 64;
@@ -48,11 +47,7 @@ public final class Params
         }
     }
 
-    /**
-     * Take the parameters of a query or a form.
-     *
-     * @param raw percent-encoded, as received.
-     */
+    /** Adds the parameters of a percent-encoded query or form. */
     public void addEncoded(final String raw)
     {
         int start = 0;
@@ -71,30 +66,18 @@ public final class Params
         }
     }
 
-    /** All that follows is of the body. */
+    /** Marks the end of the query; later parameters are from the body. */
     public void endQuery()
     {
         queryCount = params.size();
     }
 
-    /**
-     * Take one parameter.
-     *
-     * @param name  of it.
-     * @param value of it.
-     */
     public void add(final String name, final String value)
     {
         add(name, Collections.singletonList(value), false);
     }
 
-    /**
-     * Take one parameter.
-     *
-     * @param name   of it.
-     * @param values of it.
-     * @param isList whether it was sent as a list; else there is one value.
-     */
+    /** Adds a parameter. Unless {@code isList} is set, it has exactly one value. */
     public void add(final String name, final List<String> values, final boolean isList)
     {
         if (!NAME.matcher(name).matches())
@@ -120,36 +103,26 @@ public final class Params
         params.add(new Param(name, values, isList));
     }
 
-    /**
-     * Whether a parameter was sent. Does not count as reading it.
-     *
-     * @param name of the parameter.
-     * @return true if it was.
-     */
+    /** Whether a parameter was sent. Does not mark it as read. */
     public boolean has(final String name)
     {
         return null != find(name);
     }
 
-    /** Tell each parameter as it was sent. Does not count as reading it. */
+    /** Visits each parameter as it was sent. Does not mark it as read. */
     void forEach(final BiConsumer<String, List<String>> action)
     {
         params.forEach((param) -> action.accept(param.name, param.values));
     }
 
-    /** The value as it was sent, or null. Does not count as reading it. */
+    /** The value as it was sent, or null. Does not mark it as read. */
     String peek(final String name)
     {
         final Param param = find(name);
         return null == param || param.values.isEmpty() ? null : param.values.get(0);
     }
 
-    /**
-     * A parameter that may be absent.
-     *
-     * @param name of the parameter.
-     * @return its value, not empty; or null when it was not sent.
-     */
+    /** The value, which is never empty; null if the parameter is absent. */
     public String optional(final String name)
     {
         final Param param = find(name);
@@ -170,12 +143,6 @@ public final class Params
         return value;
     }
 
-    /**
-     * A parameter that must be there.
-     *
-     * @param name of the parameter.
-     * @return its value, not empty.
-     */
     public String mandatory(final String name)
     {
         final Param param = find(name);
@@ -186,12 +153,7 @@ public final class Params
         return optional(name);
     }
 
-    /**
-     * A list that must be there; a single value is a list of those between its commas.
-     *
-     * @param name of the parameter.
-     * @return its values.
-     */
+    /** A mandatory list. A single value is split at its commas. */
     public List<String> mandatoryList(final String name)
     {
         final Param param = find(name);
@@ -203,53 +165,25 @@ public final class Params
         return param.isList ? param.values : List.of(param.values.get(0).split(",", MAX_COUNT));
     }
 
-    /**
-     * A whole number that must be there.
-     *
-     * @param name of the parameter.
-     * @param min  smallest value allowed.
-     * @param max  largest value allowed.
-     * @return its value.
-     */
     public long mandatoryLong(final String name, final long min, final long max)
     {
         return parseLong(name, mandatory(name), min, max);
     }
 
-    /**
-     * A whole number that may be absent.
-     *
-     * @param name         of the parameter.
-     * @param min          smallest value allowed.
-     * @param max          largest value allowed.
-     * @param defaultValue when it was not sent.
-     * @return its value.
-     */
     public long optionalLong(final String name, final long min, final long max, final long defaultValue)
     {
         final String text = optional(name);
         return null == text ? defaultValue : parseLong(name, text, min, max);
     }
 
-    /**
-     * A time that must be there, in milliseconds or microseconds.
-     *
-     * @param name of the parameter.
-     * @return nanoseconds since the epoch.
-     */
+    /** Reads a time in milliseconds or microseconds, and returns nanoseconds since the epoch. */
     public long mandatoryTimeNs(final String name)
     {
         final long time = mandatoryLong(name, 1, MAX_TIME);
         return TimeWindow.unitOf(time).toNanos(time);
     }
 
-    /**
-     * A time that may be absent, in milliseconds or microseconds.
-     *
-     * @param name          of the parameter.
-     * @param defaultTimeNs when it was not sent.
-     * @return nanoseconds since the epoch.
-     */
+    /** Reads a time in milliseconds or microseconds, and returns nanoseconds since the epoch. */
     public long optionalTimeNs(final String name, final long defaultTimeNs)
     {
         if (!has(name))
@@ -261,10 +195,8 @@ public final class Params
     }
 
     /**
-     * The end of a range of times, in milliseconds or microseconds. All of its last unit belongs to the range.
-     *
-     * @param name of the parameter.
-     * @return the last nanosecond since the epoch; the largest number when it was not sent.
+     * Reads the inclusive end of a time range, in milliseconds or microseconds. Returns the last nanosecond of that
+     * unit, or {@code Long.MAX_VALUE} if the parameter is absent.
      */
     public long optionalEndTimeNs(final String name)
     {
@@ -276,24 +208,13 @@ public final class Params
         return TimeWindow.unitOf(time).toNanos(time + 1) - 1;
     }
 
-    /**
-     * An id of an account, order or trade that may be absent.
-     *
-     * @param name         of the parameter.
-     * @param defaultValue when it was not sent.
-     * @return its value.
-     */
+    /** An optional id of an account, order or trade. */
     public long optionalId(final String name, final long defaultValue)
     {
         return optionalLong(name, 0, MAX_ID, defaultValue);
     }
 
-    /**
-     * A client order id or transfer id that may be absent.
-     *
-     * @param name of the parameter.
-     * @return 1 to 36 legal characters, or null.
-     */
+    /** A client order id or transfer id of 1 to 36 legal characters; null if absent. */
     public String optionalRequestId(final String name)
     {
         final String text = optional(name);
@@ -304,39 +225,20 @@ public final class Params
         return text;
     }
 
-    /**
-     * A decimal that must be there.
-     *
-     * @param name  of the parameter.
-     * @param scale decimals of the mantissa.
-     * @return the mantissa, exact.
-     */
+    /** Reads a decimal, and returns its exact mantissa at the given scale. */
     public long mandatoryDecimal(final String name, final int scale)
     {
         return parseDecimal(name, mandatory(name), scale);
     }
 
-    /**
-     * A decimal that may be absent.
-     *
-     * @param name         of the parameter.
-     * @param scale        decimals of the mantissa.
-     * @param defaultValue when it was not sent.
-     * @return the mantissa, exact.
-     */
+    /** Reads a decimal, and returns its exact mantissa at the given scale. */
     public long optionalDecimal(final String name, final int scale, final long defaultValue)
     {
         final String text = optional(name);
         return null == text ? defaultValue : parseDecimal(name, text, scale);
     }
 
-    /**
-     * A decimal that must be there and may be negative.
-     *
-     * @param name  of the parameter.
-     * @param scale decimals of the mantissa.
-     * @return the mantissa, exact.
-     */
+    /** As {@link #mandatoryDecimal}, but the value may be negative. */
     public long mandatorySignedDecimal(final String name, final int scale)
     {
         final String text = mandatory(name);
@@ -344,12 +246,7 @@ public final class Params
             -parseDecimal(name, text.substring(1), scale) : parseDecimal(name, text, scale);
     }
 
-    /**
-     * A truth that may be absent.
-     *
-     * @param name of the parameter.
-     * @return its value; false when it was not sent.
-     */
+    /** False if the parameter is absent. */
     public boolean optionalBoolean(final String name)
     {
         final String text = optional(name);
@@ -364,7 +261,7 @@ public final class Params
         return "true".equals(text.toLowerCase(Locale.ROOT));
     }
 
-    /** Fail when a parameter was sent that nothing has read. */
+    /** Throws if the request has a parameter that was not read. */
     public void requireAllRead()
     {
         int readCount = 0;
@@ -415,7 +312,7 @@ public final class Params
         }
         catch (final NumberFormatException ex)
         {
-            // Twenty digits may be more than a long: out of range like any other.
+            // Twenty digits may overflow a long. That gets the range error below.
         }
         throw ApiErrors.invalid(name, "must be " + min + " to " + max + ", not " + text);
     }

@@ -7,7 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/** Names and values of a query or a form out of their percent-encoding, strictly. Stateless. */
+/** Strictly decodes the percent-encoded names and values of a query or a form. Stateless. */
 final class PercentDecoding
 {
     private PercentDecoding()
@@ -54,7 +54,7 @@ final class PercentDecoding
         }
     }
 
-    /** Bytes beyond ASCII are UTF-8 whether they are escaped or not. */
+    /** Non-ASCII bytes need UTF-8 decoding whether they are escaped or not. */
     private static boolean isPlain(final String raw)
     {
         for (int i = 0; i < raw.length(); i++)

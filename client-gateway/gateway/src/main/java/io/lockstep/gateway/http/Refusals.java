@@ -31,8 +31,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says of an order that the exchange refused which limit it broke, and with which value. The exchange answers a code
- * only; the numbers come from the order, the instrument and the read model. Stateless.
+ * Explains a reject by the limit that the command broke and the offending value. The exchange returns only a code; the
+ * numbers come from the command, the instrument and the read model. Stateless.
  */
 final class Refusals
 {
@@ -41,14 +41,9 @@ final class Refusals
     }
 
     /**
-     * The error for a refused command.
+     * The error response for a rejected command.
      *
-     * @param command that was refused.
-     * @param outcome of it.
-     * @param request kind of request, for the dialect's words.
-     * @param data    assets and instruments.
-     * @param model   as it was after the refusal; null when it is not there in time.
-     * @return the error, with a detail for orders and money.
+     * @param model the read model after the reject; null if it was not available in time.
      */
     static ApiException error(
         final ClusterCommand command,
@@ -105,7 +100,9 @@ final class Refusals
             command instanceof MoveMoney movement ? MoneyRefusals.detail(movement, outcome, data, model) : null);
     }
 
-    /** One order of the list broke the rule; which one follows from the rule and from the numbers. */
+    /**
+     * The reject does not say which order of the list caused it, so infer that from the code and the orders' values.
+     */
     private static ApiException ofList(
         final NewOrderList list,
         final Outcome outcome,
@@ -138,7 +135,9 @@ final class Refusals
         return error(broken, outcome, request, data, model);
     }
 
-    /** The exchange tells the limit, and its time when the next span begins. */
+    /**
+     * The reply carries the limit in {@code affectedOrders}, and its cluster time gives the start of the next window.
+     */
     private static ApiException tooManyOrders(final Outcome outcome)
     {
         final boolean isDay = RejectCode.TOO_MANY_ORDERS_IN_A_DAY == outcome.reject();
@@ -188,7 +187,7 @@ final class Refusals
         };
     }
 
-    /** Refusals that do not look at the numbers of an order. */
+    /** Explains the rejects that do not depend on the order's values. */
     private static String general(final Outcome outcome, final Instrument instrument, final AccountView account)
     {
         return switch (outcome.reject())
@@ -225,7 +224,7 @@ final class Refusals
             ", free is ") + amount(free, asset);
     }
 
-    /** What a buyer must have. For a stop order without a limit price that is a twentieth more than it is worth. */
+    /** The funds that a buy order needs. A stop order without a limit price needs 5 % more than its notional. */
     private static BigDecimal cost(final OrderRequest order, final Instrument instrument)
     {
         final BigDecimal notional = OrderFilters.notional(order, instrument);
@@ -258,7 +257,7 @@ final class Refusals
         return last.isEmpty() ? "" : ' ' + price(last.get(0).price(), instrument);
     }
 
-    /** Of a command that names an order which is there already. */
+    /** Explains the reject of a command that targets an existing order. */
     private static String ofTarget(
         final String idName,
         final long orderId,

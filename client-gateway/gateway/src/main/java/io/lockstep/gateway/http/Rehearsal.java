@@ -37,9 +37,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Places and cancels orders through the gateway's own pipeline, with no socket and no cluster behind it, before anybody
- * is let in. Code that is compiled by then serves the first thousand clients as fast as the last; without it they wait
- * a second and more, for all of them come back at once when a gateway was restarted.
+ * Warms up the JIT compiler before the gateway listens: it places and cancels orders through the real pipeline, with no
+ * socket and a stub cluster. After a restart all clients reconnect at once, and on cold code they would wait a second
+ * or more.
  */
 public final class Rehearsal implements ClusterPort
 {
@@ -67,12 +67,9 @@ public final class Rehearsal implements ClusterPort
     }
 
     /**
-     * Rehearse on the calling thread.
+     * Runs the warm-up on the calling thread, and stops early at the timeout.
      *
-     * @param orders    to place and cancel.
-     * @param timeoutNs after which it is good as it is, nanoseconds.
-     * @param clock     for that.
-     * @return how many requests were answered with 200; all, two an order, unless it took too long.
+     * @return the number of responses with status 200: two per order, unless it timed out.
      */
     public static int run(final int orders, final long timeoutNs, final NanoClock clock)
     {
@@ -106,7 +103,7 @@ public final class Rehearsal implements ClusterPort
         }
     }
 
-    /** Says of every command that it was applied. */
+    /** Reports every command as applied. */
     @Override
     public boolean submit(
         final Requester requester,

@@ -16,12 +16,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Renders long answers on a thread of its own, because orders wait for the cluster agent and for the event loops.
- * Clients take turns, and the rows of unfinished answers are bounded. Any thread.
+ * Renders large responses on a separate thread, because the cluster agent and the event loops are on the path of
+ * orders. Clients are served round-robin, and the rows of unfinished responses are bounded. Thread-safe.
  */
 final class RenderQueue
 {
-    /** Up to here the hand-over costs more than the rendering. */
+    /** Up to this many rows, the thread hand-off would cost more than the rendering. */
     static final int MAX_INLINE_ROWS = 32;
     static final int MAX_CLIENT_ROWS = 100_000;
     static final int MAX_ROWS = 300_000;
@@ -43,7 +43,9 @@ final class RenderQueue
         this.executor = executor;
     }
 
-    /** A query beyond the bounds is rejected. The answer to a command never is, for the command has been applied. */
+    /**
+     * Rejects a query beyond the bounds. A command's response is always accepted, because the command has been applied.
+     */
     synchronized void reserve(final Requester requester, final int rowCount)
     {
         if (Lane.QUERY == requester.lane() &&

@@ -9,8 +9,8 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.TooLongHttpContentException;
 
 /**
- * Puts a request and its body together. One whose body is too large goes on without it, marked as failed, to be refused
- * in its turn. One connection, one thread.
+ * Aggregates a request and its body. An oversized request is passed on without its body and marked as failed, so that
+ * it is rejected in pipeline order.
  */
 final class RequestAggregator extends HttpObjectAggregator
 {

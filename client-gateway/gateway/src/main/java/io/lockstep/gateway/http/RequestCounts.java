@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts and times requests over HTTP and WebSocket, by their route. Any thread. */
+/** Counts and times HTTP and WebSocket requests by route. Thread-safe. */
 public final class RequestCounts
 {
     private static final MetricList LIST = new MetricList();
@@ -28,7 +28,7 @@ public final class RequestCounts
     {
     }
 
-    /** Takes the answer of one request on its way to the client. */
+    /** Records the metrics of one request as its response passes through. */
     final class Measured implements HttpCall.ReplySink
     {
         private final HttpCall.ReplySink client;
@@ -69,21 +69,11 @@ public final class RequestCounts
         return new Measured(client);
     }
 
-    /**
-     * The metrics, for the list of the process.
-     *
-     * @return them.
-     */
     public static List<Metric> all()
     {
         return LIST.all();
     }
 
-    /**
-     * Add the values.
-     *
-     * @param scrape to add them to.
-     */
     public void addTo(final Scrape scrape)
     {
         requests.forEach((key, count) ->

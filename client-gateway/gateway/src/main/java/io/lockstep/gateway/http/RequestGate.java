@@ -31,8 +31,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * From a raw request to a handler: finds the route, proves who is asking, reads the parameters, and only then lets the
- * handler see it. Stateless but for the keys; any thread.
+ * The entry point of every API request: it finds the route, applies rate limits, authenticates, parses the parameters,
+ * and then calls the handler. Thread-safe.
  */
 public final class RequestGate
 {
@@ -45,23 +45,20 @@ public final class RequestGate
     private final BooleanSupplier isBusy;
     private final RequestCounts counts = new RequestCounts();
     private final RenderQueue queryRenderer = new RenderQueue();
-    /** An order with many fills does not wait behind the answers to queries. */
+    /** A separate queue, so that an order with many fills does not wait behind query responses. */
     private final RenderQueue commandRenderer = new RenderQueue();
     private final ReadTimeLimits readTimeLimits = new ReadTimeLimits();
     private final UnsentAnswers unsentAnswers = new UnsentAnswers(UnsentAnswers.MAX_BYTES);
 
     /**
-     * A request as it came over the wire.
+     * An HTTP request as it was received. A header that is absent is null.
      *
-     * @param method      of it.
-     * @param path        of it, undecoded.
-     * @param rawQuery    after the question mark, undecoded; empty when there is none.
-     * @param apiKey      header X-MBX-APIKEY; null when there is none.
-     * @param contentType header; null when there is none.
-     * @param timeUnit    header X-MBX-TIME-UNIT; null when there is none.
-     * @param accept      header; null when there is none.
-     * @param body        raw; empty when there is none.
-     * @param address     of the client; null when it is not known.
+     * @param path not decoded.
+     * @param rawQuery the text after the question mark, not decoded; empty if there is none.
+     * @param apiKey the header {@code X-MBX-APIKEY}.
+     * @param timeUnit the header {@code X-MBX-TIME-UNIT}.
+     * @param body empty if there is none.
+     * @param address of the client; null if unknown.
      */
     record RawRequest(
         String method,
@@ -97,16 +94,16 @@ public final class RequestGate
     }
 
     /**
-     * A request whose parameters came by name, such as one over WebSocket.
+     * A request with named parameters, as the WebSocket API sends them.
      *
-     * @param method   of HTTP that means the same.
-     * @param path     of HTTP that means the same.
-     * @param params   without key and signature.
-     * @param timeUnit of times in the answer; null for milliseconds.
-     * @param apiKey   that is named; null when there is none.
-     * @param signer   finds out who has signed, or throws; asked only when the route needs it.
-     * @param address  of the client; null when it is not held to limits.
-     * @param identity the bytes that are equal in all copies of the request; asked only when it sends a command.
+     * @param method of the equivalent HTTP route.
+     * @param path of the equivalent HTTP route.
+     * @param params without the key and the signature.
+     * @param timeUnit of the response's timestamps; null for milliseconds.
+     * @param apiKey null if none was sent.
+     * @param signer authenticates the request or throws; called only if the route is signed.
+     * @param address of the client; null exempts it from rate limits.
+     * @param identity the bytes that are equal in all copies of the request; called only if it sends a command.
      */
     public record NamedRequest(
         String method,
@@ -120,13 +117,7 @@ public final class RequestGate
     {
     }
 
-    /**
-     * A gate that holds nobody to limits.
-     *
-     * @param router      of all routes.
-     * @param keys        of all who may ask.
-     * @param epochMicros server time, microseconds since the epoch.
-     */
+    /** Creates a gate without rate limits. */
     public RequestGate(final Router router, final ApiKeyFile keys, final LongSupplier epochMicros)
     {
         this(
@@ -134,13 +125,8 @@ public final class RequestGate
     }
 
     /**
-     * A gate.
-     *
-     * @param router      of all routes.
-     * @param keys        of all who may ask.
-     * @param meter       of what they ask for.
-     * @param isBusy      whether new orders would be refused.
-     * @param epochMicros server time, microseconds since the epoch.
+     * @param isBusy whether admission control is shedding new orders.
+     * @param epochMicros the server time, in microseconds since the epoch.
      */
     RequestGate(
         final Router router,
@@ -169,7 +155,7 @@ public final class RequestGate
             call.errorStyle(route.errorStyle());
             if (Permission.TRADE == route.permission() && Lane.TRADE == route.lane() && isBusy.getAsBoolean())
             {
-                // Before the signature, which costs more than all the rest.
+                // Shed load before verifying the signature, which costs more than everything else.
                 throw ApiErrors.busy("too many requests under way");
             }
             call.answerTimes(AnswerTimes.of(request.timeUnit()));
@@ -189,12 +175,7 @@ public final class RequestGate
         });
     }
 
-    /**
-     * Answer a request that came another way than over HTTP, as if it had.
-     *
-     * @param request to answer.
-     * @param sink    that takes the answer, on whatever thread.
-     */
+    /** Dispatches a WebSocket API request to the equivalent HTTP route. The sink may be called on any thread. */
     public void dispatch(final NamedRequest request, final HttpCall.ReplySink sink)
     {
         final RequestCounts.Measured measured = counts.begin(sink);
@@ -229,22 +210,15 @@ public final class RequestGate
     }
 
     /**
-     * Count traffic that no route answers, such as a WebSocket handshake. Beyond the limit this throws 429 or 418.
-     *
-     * @param address of the client; null when it is not held to limits.
-     * @param weight  of the traffic.
+     * Charges weight for traffic without a route, such as a WebSocket handshake. Throws a 429 or 418 beyond the limit.
+     * A null address is exempt.
      */
     public void charge(final InetAddress address, final int weight)
     {
         meter.charge(address, weight);
     }
 
-    /**
-     * What an address has used of its limits.
-     *
-     * @param address of a client; null when it is not held to limits.
-     * @return a list in JSON, in the dialect's words; empty without limits.
-     */
+    /** An address's use of its rate limits, as Binance's JSON array. The array is empty if there are no limits. */
     public String usedLimits(final InetAddress address)
     {
         final JsonText json = new JsonText().beginArray();
@@ -253,11 +227,10 @@ public final class RequestGate
     }
 
     /**
-     * Answer {@code /metrics}. To be called before a server has this gate.
+     * Adds the route {@code /metrics}. Call it before the server starts.
      *
-     * @param readers  from where metrics may be read.
-     * @param executor that writes them, for it reads files.
-     * @param text     of the metrics.
+     * @param readers the addresses that may scrape.
+     * @param executor runs {@code text}, which reads files.
      */
     public void serveMetrics(final AddressList readers, final Executor executor, final Supplier<String> text)
     {
@@ -272,31 +245,18 @@ public final class RequestGate
         });
     }
 
-    /**
-     * Answer what the page of operators asks. To be called before a server has this gate.
-     *
-     * @param overview that answers.
-     */
+    /** Adds the route of the operations page. Call it before the server starts. */
     public void serve(final OverviewResource overview)
     {
         overview.addTo(router);
     }
 
-    /**
-     * What was asked so far.
-     *
-     * @return counts by route.
-     */
     public RequestCounts counts()
     {
         return counts;
     }
 
-    /**
-     * The answers that wait for their clients, over HTTP and WebSocket together.
-     *
-     * @return their ledger.
-     */
+    /** The tracker of unread responses, shared by HTTP and WebSocket. */
     public UnsentAnswers unsentAnswers()
     {
         return unsentAnswers;
@@ -308,28 +268,19 @@ public final class RequestGate
         return router.names();
     }
 
-    /** For the header Allow. */
+    /** The value of the {@code Allow} header. */
     String allowedMethods(final String path)
     {
         return router.allowedMethods(path);
     }
 
-    /**
-     * Hear of keys that are no longer good as they were.
-     *
-     * @param listener called with the key as it was, on whatever thread.
-     */
+    /** Registers a listener for revoked or changed API keys. It gets the old key, on any thread. */
     public void whenVoid(final Consumer<ApiKey> listener)
     {
         keys.whenVoid(listener);
     }
 
-    /**
-     * Whoever has logged on stays so until the key is revoked or changed.
-     *
-     * @param key as it was at the logon.
-     * @return the key; one that has ended throws.
-     */
+    /** Returns the key of a logged-on session, or throws if it has been revoked or changed since the logon. */
     public ApiKey current(final ApiKey key)
     {
         if (!isCurrent(key))
@@ -339,12 +290,7 @@ public final class RequestGate
         return key;
     }
 
-    /**
-     * Whether a key is still as it was.
-     *
-     * @param key as it was at the logon.
-     * @return false once it is revoked or changed.
-     */
+    /** False once the key has been revoked or changed. */
     public boolean isCurrent(final ApiKey key)
     {
         return key == keys.find(key.key());
@@ -370,12 +316,8 @@ public final class RequestGate
     }
 
     /**
-     * Find out who has signed.
-     *
-     * @param apiKey  that is named; null when there is none.
-     * @param payload with its signature.
-     * @param address of the client; null when it is not known.
-     * @return the key; without a right signature of it this throws.
+     * Authenticates a request: returns its API key, or throws unless the signature is valid. The key's name and the
+     * address may be null.
      */
     public ApiKey prove(final String apiKey, final SignedPayload payload, final InetAddress address)
     {
@@ -396,7 +338,7 @@ public final class RequestGate
         final Permission permission = route.permission();
         AuditTrail.follow(call, permission, key);
         final Params params = call.params();
-        // Some clients also sign what needs no signature.
+        // Always read both, because some clients also sign requests that need no signature.
         final String timestamp = params.optional("timestamp");
         final String recvWindow = params.optional("recvWindow");
         final long expiresAtUs = route.isSigned() ?
@@ -410,12 +352,7 @@ public final class RequestGate
         call.signedBy(key, route.isSigned() ? params.optionalTimeNs("timestamp", 0) : 0, expiresAtUs);
     }
 
-    /**
-     * Throw unless a key may do something; what is done with an account needs a key that has one.
-     *
-     * @param key        that asks.
-     * @param permission that it needs.
-     */
+    /** Throws unless the key has the permission. READ and TRADE also need a key with an account. */
     public static void require(final ApiKey key, final Permission permission)
     {
         if (!key.permits(permission))

@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
-/** One connection: hands each request to the gate and writes its reply. Lives on the connection's event loop. */
+/** Dispatches the requests of one connection in order, and writes their responses. Confined to its event loop. */
 final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(RequestHandler.class);
@@ -50,7 +50,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     private boolean isClosing;
     private boolean isInputShut;
 
-    /** What was asked; or why nobody could be asked, and then the connection ends with the answer. */
+    /**
+     * A queued request, or the reason why it could not be parsed. In that case the connection closes after the
+     * response.
+     */
     private record Waiting(RawRequest request, boolean isKept, Refusal refusal)
     {
         boolean isHead()
@@ -59,12 +62,12 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    /** Takes the answer of a request, on whatever thread. */
+    /** Receives a response on any thread, and writes it on the event loop. */
     private final class Reply implements HttpCall.ReplySink
     {
         private final ChannelHandlerContext context;
         private final Waiting asked;
-        /** Names and values in turn. */
+        /** Alternating names and values. */
         private final List<String> headers = new ArrayList<>(4);
 
         private Reply(final ChannelHandlerContext context, final Waiting asked)
@@ -83,7 +86,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         @Override
         public void send(final int httpStatus, final String contentType, final String body)
         {
-            // Encoded by the thread that has rendered it, so a long answer costs the event loop no more than its write.
+            // Encode on the rendering thread, so that a large response costs the event loop only its write.
             final ByteBuf content = AnswerBuffers.of(context, body.getBytes(StandardCharsets.UTF_8));
             if (context.executor().inEventLoop())
             {
@@ -152,7 +155,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         serve(context);
     }
 
-    /** Whether every request so far is answered, and more may come. */
+    /** Whether all requests so far are answered and the connection is not closing. */
     boolean isIdle()
     {
         return !isBusy && !isClosing && waiting.isEmpty();
@@ -176,7 +179,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     {
         if (event instanceof ChannelInputShutdownEvent)
         {
-            // Nothing more will be asked; what was asked is answered before the connection closes.
+            // The client has half-closed. Answer its pending requests before closing.
             isInputShut = true;
         }
         if (!isBusy && (event instanceof IdleStateEvent || isInputShut && waiting.isEmpty()))
@@ -199,8 +202,8 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     }
 
     /**
-     * One at a time, and none while the client does not read what it was told. A loop, for replies that come at once
-     * come from inside of it.
+     * Serves one request at a time, and none while the channel is unwritable. It loops instead of recursing, because a
+     * synchronous response calls this method again.
      */
     private void serve(final ChannelHandlerContext context)
     {
@@ -261,7 +264,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         isBusy = false;
         connections.endAnswer(context.channel());
         final int length = body.readableBytes();
-        // To HEAD the answer is the same without its body, length included.
+        // A response to HEAD has no body, but keeps the body's length.
         final ByteBuf content = asked.isHead() ? body.clear() : body;
         final FullHttpResponse response = new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(httpStatus), content);

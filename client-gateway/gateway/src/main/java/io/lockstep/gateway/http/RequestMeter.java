@@ -14,16 +14,16 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Holds requests against the limits, and tells clients how much they have used. Any thread. */
+/** Applies the rate limits to requests, and reports their use in response headers. Thread-safe. */
 final class RequestMeter
 {
-    /** A unit of weight pays for this much of an answer. */
+    /** Response bytes per unit of request weight. */
     static final int BYTES_PER_WEIGHT = 64 * 1024;
 
     private static final String HEADER = "X-MBX-";
-    /** Free, for a balancer that is refused here would take the gateway for dead. */
+    /** Exempt from rate limits, because a load balancer would take a 429 for a dead gateway. */
     private static final Set<String> HEALTH_CHECKS = Set.of("/livez", "/readyz", "/status", "/metrics");
-    /** How many orders a request places. */
+    /** The number of orders that each route places. */
     private static final Map<String, Integer> NEW_ORDERS = Map.of(
         "/api/v3/order", 1, "/api/v3/order/cancelReplace", 1, "/api/orders", 1, "/api/v1/order/create", 1,
         "/api/v3/orderList/oco", 2, "/api/v3/order/oco", 2, "/api/v3/orderList/oto", 2, "/api/v3/orderList/otoco", 3);
@@ -35,10 +35,10 @@ final class RequestMeter
     private final EpochClock clock;
     private final Supplier<OrderRates> exchangeRates;
 
-    /** A limit on new orders, and how many of them there are. */
+    /** An order rate limit and the current count. */
     private record OrderCount(long limit, long count)
     {
-        /** The stricter limit is the one that a client must look at. */
+        /** Picks the stricter limit, which is the one that a client must observe. */
         private OrderCount or(final long otherLimit, final long otherCount)
         {
             final boolean isOther =
@@ -57,7 +57,7 @@ final class RequestMeter
         this.fillLimits = new FillLimits(limits.fillsPerSecond(), clock);
     }
 
-    /** Every request but a health check without a body costs something. A null address is not held to anything. */
+    /** Charges a weight of 1, except for a health check without a body. A null address is exempt. */
     void begin(final HttpCall call, final InetAddress address, final boolean hasBody)
     {
         if (null != address && (hasBody || !HEALTH_CHECKS.contains(call.path())))
@@ -74,7 +74,7 @@ final class RequestMeter
         }
     }
 
-    /** Add the weight of a long answer. It is sent all the same, and the next request meets the limit. */
+    /** Charges extra weight for a large response. The response is still sent; the next request hits the limit. */
     void chargeAnswer(final HttpCall call, final int bytes)
     {
         if (bytes >= 2 * BYTES_PER_WEIGHT && null != call.address() && !HEALTH_CHECKS.contains(call.path()))
@@ -87,7 +87,7 @@ final class RequestMeter
         }
     }
 
-    /** The rest of what a request costs, when it is known what it asks for. */
+    /** Charges the rest of the request's weight, once its parameters are known. */
     void weigh(final HttpCall call, final InetAddress address)
     {
         final int weight = RequestWeights.of(call.method(), call.path(), call.params());
@@ -102,7 +102,7 @@ final class RequestMeter
         }
     }
 
-    /** Count new orders of the account that asks. */
+    /** Counts new orders towards the account's rate limits. */
     void countOrders(final HttpCall call, final int orders)
     {
         fillLimits.require(call.accountId());
@@ -112,7 +112,7 @@ final class RequestMeter
         call.header(HEADER + "ORDER-COUNT-1D", counts[1].count);
     }
 
-    /** Within ten seconds, then within a day, with new orders that the exchange does not know yet. */
+    /** The counts for ten seconds and for a day, including the new orders that the exchange has not yet seen. */
     private OrderCount[] counts(final long accountId, final int orders)
     {
         final OrderLimits.Counts own = orderLimits.use(accountId, orders);
@@ -132,7 +132,7 @@ final class RequestMeter
         call.header(HEADER + "USED-WEIGHT-1M", used);
     }
 
-    /** All limits there are. */
+    /** Writes all rate limits, for {@code exchangeInfo}. */
     void writeLimits(final JsonText json)
     {
         write(json, "REQUEST_WEIGHT", "MINUTE", 1, limits.weightPerMinute(), null);
@@ -142,14 +142,14 @@ final class RequestMeter
         write(json, "ORDERS", "DAY", 1, new OrderCount(limits.ordersPerDay(), 0).or(exchange.perDay(), 0).limit, null);
     }
 
-    /** The limit on weight, and how much the address has used. */
+    /** Writes the weight limit and the address's used weight. */
     void writeUsedWeight(final JsonText json, final InetAddress address)
     {
         write(json, "REQUEST_WEIGHT", "MINUTE", 1, limits.weightPerMinute(),
             null == address ? 0 : addressLimits.used(address));
     }
 
-    /** The limits on orders, and how many the account has sent. */
+    /** Writes the order rate limits and the account's counts. */
     void writeOrderCounts(final JsonText json, final long accountId)
     {
         final OrderCount[] counts = counts(accountId, 0);

@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** What each request costs: as in the dialect, and alike for what only this gateway has. Else it is 1. Stateless. */
+/**
+ * The request weight of each route: Binance's values, and similar ones for this gateway's own routes. The default is 1.
+ * Stateless.
+ */
 final class RequestWeights
 {
     private static final int MAX_OF_SYMBOLS = 200;
@@ -70,7 +73,7 @@ final class RequestWeights
         return limit.compareTo("500") > 0 ? 50 : 25;
     }
 
-    /** The dialect takes 100 symbols at most. Longer lists go on at the price that a symbol has there. */
+    /** Binance accepts 100 symbols at most, for a weight of 200. Longer lists cost the same 2 per symbol. */
     private static int ofWindows(final int symbols)
     {
         return Math.max(Math.min(4 * symbols, MAX_OF_SYMBOLS), 2 * symbols);
@@ -86,7 +89,7 @@ final class RequestWeights
         return 1 + count(params, "symbols", ',');
     }
 
-    /** A list that is too long is refused, and costs no more than the longest that is not. */
+    /** An oversized batch is rejected, and costs no more than the largest valid one. */
     private static int orders(final int listed)
     {
         return Math.max(1, Math.min(listed, OrderBatchResource.MAX_ORDERS));

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which handler answers which method and path. Filled at start, then only read. */
+/** Maps a method and a path to a handler. Filled at start-up, then read-only. */
 public final class Router
 {
     /** Answers a request, then or later. */
@@ -29,17 +29,15 @@ public final class Router
     }
 
     /**
-     * One route.
+     * A registered route.
      *
-     * @param name       method and path.
-     * @param permission that the key needs; null for a route that is open to all.
-     * @param isSigned   whether the request must be signed; else the name of the key is enough.
-     * @param errorStyle of its errors.
-     * @param handler    that answers.
+     * @param name the method and the path.
+     * @param permission that the API key needs; null for a public route.
+     * @param isSigned whether the request must be signed; otherwise the API key alone is enough.
      */
     record Route(String name, Permission permission, boolean isSigned, ErrorStyle errorStyle, Handler handler)
     {
-        /** What it needs, for metrics. */
+        /** The route's label in metrics. */
         String kind()
         {
             return null == permission ? "open" : permission.name().toLowerCase(Locale.ROOT);
@@ -68,52 +66,25 @@ public final class Router
 
     private final Map<String, Map<String, Route>> routes = new HashMap<>();
 
-    /**
-     * A route that is open to all.
-     *
-     * @param method  of the request.
-     * @param path    of the request, exact.
-     * @param handler that answers.
-     */
+    /** Adds a public route. Paths match exactly. */
     public void open(final String method, final String path, final Handler handler)
     {
         add(method, path, new Route(method + ' ' + path, null, false, ErrorStyle.DIALECT, handler));
     }
 
-    /**
-     * A route of the dialect that must be signed.
-     *
-     * @param method     of the request.
-     * @param path       of the request, exact.
-     * @param permission that the key needs.
-     * @param handler    that answers.
-     */
+    /** Adds a route that needs a signature. */
     public void signed(final String method, final String path, final Permission permission, final Handler handler)
     {
         add(method, path, new Route(method + ' ' + path, permission, true, ErrorStyle.DIALECT, handler));
     }
 
-    /**
-     * A route of the dialect that needs a key but no signature.
-     *
-     * @param method     of the request.
-     * @param path       of the request, exact.
-     * @param permission that the key needs.
-     * @param handler    that answers.
-     */
+    /** Adds a route that needs an API key but no signature. */
     public void unsigned(final String method, final String path, final Permission permission, final Handler handler)
     {
         add(method, path, new Route(method + ' ' + path, permission, false, ErrorStyle.DIALECT, handler));
     }
 
-    /**
-     * A route of the ancestor, which must be signed now.
-     *
-     * @param method     of the request.
-     * @param path       of the request, exact.
-     * @param permission that the key needs.
-     * @param handler    that answers.
-     */
+    /** Adds a route of the legacy API, which needs a signature and has its own error format. */
     public void ancestor(final String method, final String path, final Permission permission, final Handler handler)
     {
         add(method, path, new Route(method + ' ' + path, permission, true, ErrorStyle.ANCESTOR, handler));
@@ -126,7 +97,7 @@ public final class Router
         {
             throw ApiErrors.unsupported(404, "path: no such route");
         }
-        // Whoever may GET may look at the head of the answer alone.
+        // Every GET route also serves HEAD.
         final Route route = byMethod.get(HEAD.equals(method) ? GET : method);
         if (null == route)
         {
@@ -135,7 +106,7 @@ public final class Router
         return route;
     }
 
-    /** Method and path of each. */
+    /** The method and path of each route. */
     List<String> names()
     {
         final List<String> names = new ArrayList<>();
@@ -143,7 +114,7 @@ public final class Router
         return names;
     }
 
-    /** For the header Allow. */
+    /** The value of the {@code Allow} header. */
     String allowedMethods(final String path)
     {
         final Set<String> methods = new TreeSet<>(routes.getOrDefault(path, Map.of()).keySet());

@@ -3,16 +3,16 @@ package io.lockstep.gateway.http;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.projection.Instrument;
 
-/** Whether an instrument trades, in the words of the dialect. */
+/** An instrument's trading status under Binance's names. */
 enum SymbolStatus
 {
     /** Orders match. */
     TRADING,
-    /** Nothing matches now; the book and its prices are there. */
+    /** Matching is suspended; the book is kept. */
     HALT,
-    /** It is gone for good. */
+    /** The instrument is delisted. */
     BREAK,
-    /** Orders can only be cancelled or made smaller. */
+    /** Orders can only be cancelled or reduced. */
     CANCEL_ONLY;
 
     static SymbolStatus of(final Instrument instrument)
@@ -26,7 +26,7 @@ enum SymbolStatus
         };
     }
 
-    /** Null when it was not sent. */
+    /** Null if the parameter is absent. */
     static SymbolStatus optional(final Params params)
     {
         final String name = params.optional("symbolStatus");

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/** Prices of one instrument, of some or of all: the last, the best, and those of a span of time. */
+/** The ticker routes: last price, best bid and ask, and statistics over a time window. */
 final class TickerResource extends Resource
 {
     private static final int AVERAGE_MINUTES = 5;
@@ -28,7 +28,7 @@ final class TickerResource extends Resource
 
     private final LongSupplier epochMicros;
 
-    /** Writes what a ticker tells of one instrument. */
+    /** Writes the ticker fields of one instrument. */
     private interface Ticker
     {
         void write(JsonText json, Instrument instrument, BookView book);
@@ -50,7 +50,7 @@ final class TickerResource extends Resource
         router.open("GET", "/api/v3/avgPrice", this::averagePrice);
     }
 
-    /** An object for one symbol, else a list. */
+    /** Replies with an object for one symbol, otherwise with an array. */
     private void reply(final HttpCall call, final Ticker ticker)
     {
         final InstrumentSelection selection = InstrumentSelection.of(call.params(), this::instrumentOf);
@@ -70,7 +70,9 @@ final class TickerResource extends Resource
         });
     }
 
-    /** A long list takes several reads, so that orders pass between them. Each row is of one moment. */
+    /**
+     * Splits a long list over several reads, so that orders can pass between them. Each row is consistent in itself.
+     */
     private void readSlice(
         final HttpCall call,
         final Ticker ticker,
@@ -138,7 +140,7 @@ final class TickerResource extends Resource
         });
     }
 
-    /** Since midnight in a time zone. */
+    /** The statistics since midnight in a time zone. */
     private void tradingDay(final HttpCall call)
     {
         requireNamed(call.params());
@@ -153,7 +155,7 @@ final class TickerResource extends Resource
         });
     }
 
-    /** Some minutes, hours or days until now, and what is missing to a whole minute. */
+    /** The statistics of a rolling window that ends now. Its start is rounded down to a whole minute. */
     private void window(final HttpCall call)
     {
         requireNamed(call.params());
@@ -184,7 +186,7 @@ final class TickerResource extends Resource
         totals(call, json, instrument, summary);
     }
 
-    /** Now, or the last trade when the clock of the cluster is ahead. */
+    /** The current time, or that of the last trade if the cluster's clock is ahead. */
     private long latestMs(final BookView book)
     {
         return Math.max(nowMs(), book.candles().lastTradeMs());
@@ -241,7 +243,7 @@ final class TickerResource extends Resource
             .field("weightedAvgPrice", summary.averagePrice(instrument));
     }
 
-    /** After a span without trades the prices stand where they stood before. */
+    /** A window without trades reports the last price before it. */
     private static void totals(
         final HttpCall call, final JsonText json, final Instrument instrument, final TradeSummary summary)
     {

@@ -1,28 +1,23 @@
 package io.lockstep.gateway.http;
 
 /**
- * The times that {@code startTime} and {@code endTime} ask for. Both ends belong to it: an end in milliseconds
- * includes all of its last millisecond. Immutable.
+ * The range from {@code startTime} to {@code endTime}, both inclusive. An end in milliseconds includes that whole
+ * millisecond.
  *
- * @param startNs nanoseconds since the epoch; {@link #NO_START} when no start was sent.
- * @param endNs   nanoseconds since the epoch; the largest number when no end was sent.
+ * @param startNs since the epoch; {@link #NO_START} if absent.
+ * @param endNs since the epoch; {@code Long.MAX_VALUE} if absent.
  */
 record TimeRange(long startNs, long endNs)
 {
     static final long NO_START = -1;
 
-    /**
-     * Read both parameters, in milliseconds or microseconds.
-     *
-     * @param params of the request.
-     * @return the range.
-     */
+    /** Reads both parameters, in milliseconds or microseconds. */
     static TimeRange of(final Params params)
     {
         return new TimeRange(params.optionalTimeNs("startTime", NO_START), params.optionalEndTimeNs("endTime"));
     }
 
-    /** With a start, the oldest entries are wanted; without one, the newest. */
+    /** A query with a start returns the oldest entries; one without returns the newest. */
     boolean hasStart()
     {
         return NO_START != startNs;

@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The parameter {@code timeZone}: hours, or hours and minutes, ahead of UTC. Stateless. */
+/** Parses the parameter {@code timeZone}: an offset from UTC in hours, or in hours and minutes. Stateless. */
 final class TimeZoneParam
 {
-    /** A plus that is not encoded arrives as a blank. */
+    /** A plus sign that is not percent-encoded arrives as a space. */
     private static final Pattern OFFSET = Pattern.compile("([ +-]?)([0-9]{1,2})(?::([0-5][0-9]))?");
     private static final int MIN_MINUTES = -12 * 60;
     private static final int MAX_MINUTES = 14 * 60;
@@ -18,7 +18,7 @@ final class TimeZoneParam
     {
     }
 
-    /** Milliseconds ahead of UTC; 0 when it was not sent. */
+    /** The offset from UTC; 0 if the parameter is absent. */
     static long offsetMs(final Params params)
     {
         final String text = params.optional("timeZone");

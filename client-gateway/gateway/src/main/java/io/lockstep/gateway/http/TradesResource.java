@@ -7,7 +7,7 @@ import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
 
-/** The trades of one instrument, as everybody may see them. */
+/** The public trade routes of an instrument. */
 final class TradesResource extends Resource
 {
     private static final int DEFAULT_TRADES = 500;
@@ -30,7 +30,7 @@ final class TradesResource extends Resource
         router.open("GET", "/api/v3/aggTrades", this::aggregateTrades);
     }
 
-    /** The oldest from an id on; without one the newest. */
+    /** Returns the oldest trades from {@code fromId} on, or the newest if it is absent. */
     private void trades(final HttpCall call, final long fromId)
     {
         final Instrument instrument = mandatoryInstrument(call);
@@ -58,7 +58,7 @@ final class TradesResource extends Resource
         }, "fromId"));
     }
 
-    /** From an id or a time on, else the latest. */
+    /** Returns the trades from an id or a time on, or else the newest. */
     private void aggregateTrades(final HttpCall call)
     {
         final Instrument instrument = mandatoryInstrument(call);

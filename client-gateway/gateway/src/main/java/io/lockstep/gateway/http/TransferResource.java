@@ -13,8 +13,8 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderState;
 
 /**
- * Money in and out, from account to account, and withdrawals in two phases, for a cashier's key, which may name any
- * account. The request id makes repeating it safe.
+ * The cashier's routes: deposits, withdrawals, transfers between accounts, and two-phase withdrawals. A cashier's key
+ * may name any account. The request id makes each route idempotent.
  */
 final class TransferResource extends Resource
 {
@@ -41,7 +41,7 @@ final class TransferResource extends Resource
         }
     }
 
-    /** What most of them are about. */
+    /** The parameters that most of these routes share. */
     private record Movement(String requestId, long accountId, Asset asset, long amount, long requestTimeNs)
     {
         MoveMoney command(final String name, final long toAccountId, final ClusterCommand.Request request)
@@ -50,7 +50,7 @@ final class TransferResource extends Resource
         }
     }
 
-    /** A method of the client that moves money of one account. */
+    /** A method of the SBE client that moves the funds of one account. */
     private interface Mover
     {
         long move(
@@ -107,7 +107,7 @@ final class TransferResource extends Resource
             (outcome) -> moved(movement, outcome).field("to_user_id", toAccountId).endObject());
     }
 
-    /** The request id is that of the hold; asset and amount follow from it. */
+    /** Settles or releases a hold. The request id is that of the hold, which implies the asset and the amount. */
     private void complete(final HttpCall call, final boolean isSettled)
     {
         final Params params = call.params();

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * What a venue must publish before and after a trade, by Regulation (EU) 2025/417: the best prices, and every trade.
- * Times are UTC to the microsecond.
+ * The pre-trade and post-trade data that Regulation (EU) 2025/417 requires a venue to publish: the best prices and
+ * every trade. Times are UTC with microsecond precision.
  */
 final class TransparencyResource extends Resource
 {
@@ -34,12 +34,8 @@ final class TransparencyResource extends Resource
     private final LongSupplier epochMicros;
 
     /**
-     * The routes.
-     *
-     * @param port        to the cluster.
-     * @param history     of trades.
-     * @param venue       market identifier code.
-     * @param epochMicros server time, microseconds since the epoch.
+     * @param venue the market identifier code.
+     * @param epochMicros the server time, in microseconds since the epoch.
      */
     TransparencyResource(
         final ClusterPort port, final HistoryPages history, final String venue, final LongSupplier epochMicros)
@@ -81,7 +77,7 @@ final class TransparencyResource extends Resource
         });
     }
 
-    /** From a time on the oldest, else the newest. */
+    /** Returns the oldest trades from {@code from_ts} on, or the newest if it is absent. */
     private void postTrade(final HttpCall call)
     {
         final Instrument instrument = instrument(call.params());
@@ -133,7 +129,7 @@ final class TransparencyResource extends Resource
             .field("quote_notation", "MONE");
     }
 
-    /** BTC/USDT too. */
+    /** Also accepts a symbol with a slash, such as BTC/USDT. */
     private Instrument instrument(final Params params)
     {
         return instrumentOf(params.mandatory("symbol").replace('/', '_'));

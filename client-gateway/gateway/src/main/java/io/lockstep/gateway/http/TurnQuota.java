@@ -5,24 +5,18 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds the requests of one connection that an event loop serves in a row. The rest waits until the loop has looked at
- * its other connections. Lives on the event loop.
+ * Bounds the requests of one connection that an event loop serves in a row. The rest wait until the loop has polled its
+ * other connections. Confined to the event loop.
  */
 public final class TurnQuota
 {
-    /** Requests in a turn. */
+    /** Requests per turn. */
     public static final int REQUESTS = 8;
 
     private int used;
     private boolean isWaiting;
 
-    /**
-     * Take the turn for one request.
-     *
-     * @param context of the connection.
-     * @param resume  runs when the next turn begins, if this one is over.
-     * @return false when this turn is over.
-     */
+    /** Takes quota for one request. If the turn is used up, returns false and runs {@code resume} in the next turn. */
     public boolean tryTake(final ChannelHandlerContext context, final Runnable resume)
     {
         if (used < REQUESTS)
@@ -44,7 +38,7 @@ public final class TurnQuota
         return false;
     }
 
-    /** The loop goes on to other connections. */
+    /** Resets the quota, because the event loop now moves on to other connections. */
     public void onReadComplete()
     {
         if (!isWaiting)

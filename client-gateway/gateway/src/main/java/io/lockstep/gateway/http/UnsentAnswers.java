@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bounds the memory of answers that their clients do not read. Beyond the limit the address with the most unread bytes
- * loses the connection that has been stuck longest. One answer always fits. Any event loop.
+ * Bounds the memory of responses that slow clients have not read. Beyond the limit, the address with the most unread
+ * bytes loses the connection that has been stalled longest. A single response always fits. Thread-safe.
  */
 public final class UnsentAnswers
 {
@@ -40,12 +40,7 @@ public final class UnsentAnswers
         this.maxBytes = maxBytes;
     }
 
-    /**
-     * Count an answer until the socket has taken it.
-     *
-     * @param write  of the answer, flushed.
-     * @param length of the answer in bytes.
-     */
+    /** Counts a flushed response of {@code length} bytes until the socket has accepted it. */
     public void track(final ChannelFuture write, final int length)
     {
         if (write.isDone())
@@ -58,7 +53,7 @@ public final class UnsentAnswers
         for (final Channel channel : evicted)
         {
             LOGGER.info("{} does not read its answers, and is dropped", channel.remoteAddress());
-            // Past TLS, which would wait for the unread bytes before it closes.
+            // Bypass the TLS handler, which would wait for the unread bytes before closing.
             channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));
         }
     }

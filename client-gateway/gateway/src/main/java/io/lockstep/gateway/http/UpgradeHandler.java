@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
 
-/** Offers each request of a connection to whoever may take the connection over. Lives on its event loop. */
+/** Offers each request of a connection to the {@link ConnectionUpgrade}. Confined to the connection's event loop. */
 final class UpgradeHandler extends ChannelInboundHandlerAdapter
 {
     private final ConnectionUpgrade upgrade;
@@ -36,9 +36,10 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
                 case TAKEN ->
                 {
                     request.release();
-                    // It never rests: whoever took it decides when it ends.
+                    // An upgraded connection counts as busy, so it is never evicted. Its new handler decides when it
+                    // closes.
                     connections.beginAnswer(context.channel());
-                    // Bytes behind the handshake may have closed the connection already.
+                    // Bytes that followed the handshake may already have closed the connection.
                     if (context.channel().isActive())
                     {
                         context.pipeline().remove(IdleStateHandler.class);
@@ -55,7 +56,7 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
                 }
                 default ->
                 {
-                    // Goes on to the routes.
+                    // Not an upgrade: pass it on to the routes.
                 }
             }
         }
@@ -64,7 +65,7 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
 
     private ConnectionUpgrade.Result offer(final ChannelHandlerContext context, final FullHttpRequest request)
     {
-        // Behind a request that is not answered yet, the handshake's answer would be taken for that one's.
+        // While a request is pending, the client would mistake the handshake's response for that request's.
         if (!requests.isIdle())
         {
             return ConnectionUpgrade.Result.NOT_ASKED;

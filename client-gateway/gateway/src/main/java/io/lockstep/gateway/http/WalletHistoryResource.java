@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** The part of {@code /sapi} that tells what became of an account's money: deposits, withdrawals, days. */
+/** The {@code /sapi} routes for an account's deposits, withdrawals and daily balance snapshots. */
 final class WalletHistoryResource extends Resource
 {
     private static final int MAX_MOVEMENTS = 1_000;
@@ -108,7 +108,7 @@ final class WalletHistoryResource extends Resource
         return TIME.format(Instant.ofEpochSecond(0, timeNs));
     }
 
-    /** The newest first, as the dialect has it. */
+    /** Replies with the newest entries first, as Binance does. */
     private void reply(
         final HttpCall call, final boolean isDeposit, final Predicate<MoneyMovement> filter, final Writer writer)
     {
@@ -144,7 +144,7 @@ final class WalletHistoryResource extends Resource
         }));
     }
 
-    /** Balances at the end of the last days, the oldest first. */
+    /** The end-of-day balances of recent days, oldest first. */
     private void snapshots(final HttpCall call)
     {
         final String type = call.params().mandatory("type");
@@ -156,7 +156,7 @@ final class WalletHistoryResource extends Resource
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_DAYS, DEFAULT_DAYS);
         call.params().requireAllRead();
         final long yesterday = TimeUnit.MICROSECONDS.toNanos(epochMicros.getAsLong()) / DAY_NS - 1;
-        // A day counts when its end is within the times.
+        // A day is included if its end lies within the range.
         final long lastDay = Math.min(yesterday, times.endNs() / DAY_NS - (isEndOfDay(times.endNs()) ? 0 : 1));
         final long firstDay = Math.max(yesterday - MAX_DAYS + 1, Math.max(
             lastDay - limit + 1, times.hasStart() ? times.startNs() / DAY_NS : 0));

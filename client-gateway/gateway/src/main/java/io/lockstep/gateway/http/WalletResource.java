@@ -19,10 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The part of {@code /sapi} that client libraries ask when they start with a key: coins, fees, and what the account may
- * do.
- */
+/** The {@code /sapi} routes that client libraries call at start-up: coins, fees and the account's permissions. */
 final class WalletResource extends Resource
 {
     private static final int PPM_SCALE = 6;
@@ -117,7 +114,7 @@ final class WalletResource extends Resource
         });
     }
 
-    /** The rates that are in force for the account. */
+    /** The account's current fee rates. */
     private void tradeFees(final HttpCall call)
     {
         final Instrument one = optionalInstrument(call);
@@ -145,7 +142,7 @@ final class WalletResource extends Resource
             .endObject());
     }
 
-    /** What the key may do. */
+    /** The API key's permissions. */
     private void restrictions(final HttpCall call)
     {
         call.params().requireAllRead();
@@ -161,7 +158,7 @@ final class WalletResource extends Resource
         call.reply(json.endObject());
     }
 
-    /** What the account has; an asset that it has nothing of is left out. */
+    /** The account's balances, without those that are zero. */
     private void userAssets(final HttpCall call)
     {
         final Asset one = call.params().has("asset") ? mandatoryAsset(call, "asset") : null;

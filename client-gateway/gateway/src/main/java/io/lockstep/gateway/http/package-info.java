@@ -1,4 +1,5 @@
 /**
- * HTTP: the server, who is asking, and one resource for each kind of thing that can be asked.
+ * The Netty HTTP server: connections, their limits, pipelining and protocol upgrades. It knows no route, and hands each
+ * request to a dispatcher.
  */
 package io.lockstep.gateway.http;
