@@ -9,26 +9,26 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * The bridge dies. It works again when a store has acknowledged a batch. Most of a fault is the start that follows it,
- * so each start already knows at which point the bridge is to die next.
+ * Kills the bridge, which counts as recovered once a store has acknowledged a batch. Restarts dominate the run time, so
+ * each restart already arms the fail point of the next fault.
  */
 final class BridgeTrouble extends Trouble
 {
-    /** Where the bridge can be told to die; see the sinks of the bridge. */
+    /** The fail points of each of the bridge's sinks. */
     private static final Map<Store, List<String>> POINTS = Map.of(
         Store.KAFKA, List.of("BALANCES_SENT", "BALANCES_DURABLE", "OUTPUTS_SENT"),
         Store.DATABASE, List.of("ROWS_DURABLE", "PROGRESS_DURABLE"));
-    /** Of the bridge's own, and of SIGKILL. */
+    /** Exit code after both a fail point and SIGKILL. */
     private static final int EXIT_KILLED = 137;
     private static final int MAX_BATCHES = 4;
     private static final int MAX_LIFE_MS = 1_000;
-    /** A store that is away keeps the bridge from a point. Then it is killed where it is. */
+    /** An unavailable store can keep the bridge from reaching its fail point. After this timeout it gets SIGKILL. */
     private static final long POINT_WITHIN_MS = 30_000;
-    /** One start in so many is killed at any moment, whatever it has done. */
+    /** One start in this many is killed at a random time, without waiting for a batch. */
     private static final int STARTS_TO_AN_EARLY_KILL = 3;
     private static final int MAX_START_MS = 6_000;
     private static final int MAX_OWN_ENDS = 3;
-    /** So many lives may end before a store has got anything. Then the bridge lives until it has. */
+    /** After this many restarts without a write to a store, the bridge is left running until it has written one. */
     private static final int MAX_MISSED_LIVES = 8;
 
     private final Exchange exchange;
@@ -41,7 +41,7 @@ final class BridgeTrouble extends Trouble
     private long impatientAtMs;
     private int ownEnds;
 
-    /** @param storeTroubles in the order of {@link Store}. */
+    /** @param storeTroubles indexed by {@link Store} ordinal. */
     BridgeTrouble(
         final Exchange exchange, final StoredEvents stored, final List<Trouble> storeTroubles,
         final Random random, final Consumer<Fault> done)
@@ -110,7 +110,9 @@ final class BridgeTrouble extends Trouble
         Arrays.setAll(batchesBefore, (i) -> stored.batches(Store.values()[i]));
     }
 
-    /** One of a store that works, if there is any. A store that has missed much gets at least one whole batch. */
+    /**
+     * Picks a fail point and hit count, preferring a healthy store. A starved store gets at least one complete batch.
+     */
     private String point()
     {
         final List<Store> waiting = Arrays.stream(Store.values()).filter(this::isWaiting).toList();
@@ -137,8 +139,8 @@ final class BridgeTrouble extends Trouble
     }
 
     /**
-     * A bridge that has ended by itself is started again. On a busy machine a time-out may end its first start; more
-     * than a few in a row are a fault of its own.
+     * Whether the bridge was killed on purpose. After any other exit it is restarted, because a timeout can abort a
+     * start on a busy machine. Too many such exits in a row fail the run.
      */
     private boolean isDeadAsTold()
     {

@@ -1,16 +1,16 @@
 package io.lockstep.deploy.chaos;
 
-/** The brokers of a replicated Kafka. Used from one thread. */
+/** Fault controls for the brokers of a replicated Kafka. Not thread-safe. */
 interface BrokerSet extends ReplicaSet
 {
-    /** The process that leads the partition of the writer's lease. */
+    /** The process name of the broker that leads the writer lease's partition. */
     String leaseLeader();
 
-    /** Stop a broker's replication as a follower. It stays registered and goes on leading its own partitions. */
+    /** Blocks a broker's replication as a follower. It stays registered and keeps leading its own partitions. */
     void holdBack(String process);
 
     void release(String process);
 
-    /** Give every partition another leader. */
+    /** Moves the leadership of every partition to another broker. */
     void moveLeadership();
 }

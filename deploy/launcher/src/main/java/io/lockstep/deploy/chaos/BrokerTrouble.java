@@ -3,12 +3,12 @@ package io.lockstep.deploy.chaos;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** The faults of single brokers. */
+/** Injects faults into one Kafka broker at a time. */
 final class BrokerTrouble extends ReplicaTrouble
 {
     /** Longer than the producer's request timeout and the age at which a broker rejects a record, 10 s each. */
     static final int MIN_HELD_MS = 14_000;
-    /** Some followers return while they are in the ISR, others after they have dropped out of it. */
+    /** Some followers resume while still in the ISR, others after they have dropped out of it. */
     private static final int MAX_HELD_MS = 24_000;
 
     private final BrokerSet brokers;
@@ -43,8 +43,8 @@ final class BrokerTrouble extends ReplicaTrouble
             brokers.moveLeadership();
             return 0;
         }
-        // The worst case comes every second time. The lease's leader does not follow that partition, so the bridge can
-        // take the lease again while the high watermarks of the other partitions hide its last records.
+        // Every second fault is the worst case. The lease's leader need not replicate that partition, so the bridge can
+        // retake the lease while the other partitions' high watermarks hide its last records.
         held = 1 == ++holds % 2 ? brokers.leaseLeader() : anyReplica();
         brokers.holdBack(held);
         return MIN_HELD_MS + random.nextInt(MAX_HELD_MS - MIN_HELD_MS);

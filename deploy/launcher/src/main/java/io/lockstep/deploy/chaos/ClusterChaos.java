@@ -14,18 +14,18 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Has the nodes of a cluster fail while clients trade, and compares what the clients were told with what each node has
- * recorded. Used from one thread.
+ * Injects faults into the cluster while clients trade, and checks the clients' responses against each node's recorded
+ * events. Not thread-safe.
  */
 public final class ClusterChaos
 {
     private static final long LOOK_INTERVAL_MS = 100;
-    /** A history of more commands would take too much memory. */
+    /** Faults between two comparisons, which bounds the history's memory. */
     private static final int FAULTS_A_CHECK = 25;
-    /** The operating system writes what was not forced after some seconds. */
+    /** Kept short, because the kernel writes dirty pages back after a few seconds even without fsync. */
     private static final int LEAST_TRAFFIC_MS = 4_000;
     private static final long BACK_WITHIN_MS = TimeUnit.MINUTES.toMillis(5);
-    /** On a busy machine a time-out inside a node may end its first start. Who ends twice cannot read its files. */
+    /** Start attempts. On a busy machine a timeout may abort the first; a second failure means unreadable files. */
     private static final int STARTS = 2;
 
     private final Instance instance;
@@ -33,7 +33,7 @@ public final class ClusterChaos
     private final Progress progress;
     private final Random random;
     private final String reason;
-    /** Null when only processes can fail. */
+    /** Null without {@link Isolation}, when only process faults are possible. */
     private final Machines machines;
     private final FaultCounts done = new FaultCounts();
     private final Outages outages = new Outages();
@@ -47,11 +47,9 @@ public final class ClusterChaos
     private int harmlessCount;
 
     /**
-     * @param instance   that is set up, and does not run.
-     * @param exchange   that runs it.
-     * @param progress   told of each fault.
-     * @param seed       from which the faults follow.
-     * @param reason     why {@link Isolation} does not run this process, so that only processes can fail; else empty.
+     * @param instance must be set up and stopped.
+     * @param seed determines the faults.
+     * @param reason why this process is not under {@link Isolation}, which limits it to process faults; empty if it is.
      */
     public ClusterChaos(
         final Instance instance, final LocalExchange exchange, final Progress progress, final long seed,
@@ -66,20 +64,17 @@ public final class ClusterChaos
         machines = reason.isEmpty() ? new Machines(instance) : null;
     }
 
-    /**
-     * @return address range of isolated nodes, see {@link io.lockstep.deploy.instance.PortLayout#inSubnet}.
-     */
+    /** The address prefix of isolated nodes, for {@link io.lockstep.deploy.instance.PortLayout#inSubnet}. */
     public static String subnet()
     {
         return Machines.SUBNET;
     }
 
     /**
-     * Have the nodes fail, and compare everything now and then.
+     * Injects the faults, and periodically compares the history with every node.
      *
-     * @param faults   to go through.
-     * @param deadline after which no other fault begins, as {@link System#nanoTime()}.
-     * @return whether everything is as it should be.
+     * @param deadline {@link System#nanoTime()} after which no new fault starts.
+     * @return true if there were no discrepancies and the cluster always recovered unaided.
      */
     public boolean run(final ClusterFaults faults, final long deadline)
     {
@@ -186,12 +181,12 @@ public final class ClusterChaos
     }
 
     /**
-     * Cut the power of nodes that force nothing to their disks. That must lose commands, or the power cuts of the other
-     * run would show nothing.
+     * The control experiment: cuts the power of nodes that do not fsync. This must lose commands, or else the power
+     * cuts of the main run prove nothing.
      *
-     * @param cuts     how many, each on empty disks.
-     * @param deadline after which no other one begins, as {@link System#nanoTime()}.
-     * @return whether any of them lost something that was acknowledged.
+     * @param cuts number of power cuts, each starting from empty disks.
+     * @param deadline {@link System#nanoTime()} after which no new cut starts.
+     * @return whether any cut lost an acknowledged command.
      */
     public boolean runControl(final int cuts, final long deadline)
     {
@@ -227,7 +222,7 @@ public final class ClusterChaos
         return lossCount > 0;
     }
 
-    /** @return what was lost, in words; empty for nothing. */
+    /** Describes the lost commands; empty if there are none. */
     private String loss(final RunningExchange nodes, final History history)
     {
         for (int i = 0; i < STARTS; i++)
@@ -258,6 +253,6 @@ public final class ClusterChaos
 
     private static void ignore(final String line)
     {
-        // The control says itself what was lost.
+        // The control run prints its own summary of losses.
     }
 }

@@ -10,15 +10,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which faults a cluster goes through, and how often.
+ * The fault plan of a cluster chaos run.
  *
- * @param numbers by fault.
+ * @param numbers how often each fault is injected.
  */
 public record ClusterFaults(Map<Fault, Integer> numbers)
 {
     /**
-     * @param isShort some of each, for a run of minutes; else 100 kills, 50 pauses, 60 partitions and 20 power cuts.
-     * @return the faults.
+     * The default plan: 100 kills, 50 pauses, 60 partitions, 20 power cuts and more.
+     *
+     * @param isShort reduces it to a run of a few minutes.
      */
     public static ClusterFaults of(final boolean isShort)
     {
@@ -44,9 +45,10 @@ public record ClusterFaults(Map<Fault, Integer> numbers)
     }
 
     /**
-     * @param wanted numbers by the names of faults, in any case and with dashes.
-     * @return those faults alone.
-     * @throws IllegalArgumentException if there is no such fault of a cluster, or its number is not at least 1.
+     * A plan with only the named faults.
+     *
+     * @param wanted counts by fault name, which is hyphenated and case-insensitive.
+     * @throws IllegalArgumentException if a name is not a cluster fault, or a count is below 1.
      */
     public static ClusterFaults only(final Map<String, Integer> wanted)
     {
@@ -66,9 +68,7 @@ public record ClusterFaults(Map<Fault, Integer> numbers)
         return new ClusterFaults(numbers);
     }
 
-    /**
-     * @return whether power cuts are among them, which want a control.
-     */
+    /** Whether the plan has power cuts, which need a control run. */
     public boolean cutPower()
     {
         return numbers.getOrDefault(Fault.POWER_CUT, 0) > 0;

@@ -8,7 +8,10 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import java.util.function.ToLongFunction;
 
-/** One instrument and three accounts. Those who trade have so much money that no order of theirs is ever refused. */
+/**
+ * The reference data of a cluster chaos run: one instrument and three accounts. Buyer and seller never run out of
+ * funds; the third account has none.
+ */
 final class ClusterMarket
 {
     static final int BASE = 1;

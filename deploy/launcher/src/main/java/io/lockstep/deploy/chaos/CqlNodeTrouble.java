@@ -4,8 +4,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * The faults of single CQL nodes. A slow node runs for one step between short pauses. It answers late, often after a
- * coordinator's timeout, but no failure detector takes it for dead.
+ * Injects faults into one CQL node at a time. A slow node runs for one step between short pauses. It responds late,
+ * often after a coordinator's timeout, but no failure detector marks it down.
  */
 final class CqlNodeTrouble extends ReplicaTrouble
 {
@@ -14,7 +14,7 @@ final class CqlNodeTrouble extends ReplicaTrouble
     /** Cassandra's write timeout is 2 s. */
     private static final int MAX_DELAY_MS = 3_000;
 
-    /** The number of pauses depends on timing, so they must not draw from the faults' random numbers. */
+    /** Separate from the faults' generator, because the number of pauses depends on timing. */
     private Random delays;
     private String slow;
     private boolean isFrozen;

@@ -9,14 +9,14 @@ import io.lockstep.deploy.parts.CqlSessions;
 import java.util.List;
 
 /**
- * Sets up the empty keyspace and the roles of a secured Cassandra. Bridge and gateway get the permissions of
- * docs/operating/stores.md, no more. Stateless.
+ * Creates the keyspace and roles of a secured Cassandra. Bridge and gateway get exactly the permissions listed in
+ * docs/operating/stores.md. Stateless.
  */
 final class CqlPermissions
 {
     static final String KEYSPACE = "trading";
 
-    /** Name and first password of the superuser that Cassandra creates. */
+    /** Name and initial password of Cassandra's built-in superuser. */
     private static final String DEFAULT_SUPERUSER = "cassandra";
 
     private CqlPermissions()
@@ -34,7 +34,7 @@ final class CqlPermissions
         try (CqlSession session = StoreCall.retried("log on to Cassandra", () ->
             CqlSessions.open(port, DEFAULT_SUPERUSER, DEFAULT_SUPERUSER)))
         {
-            // A node that has not met its peers yet would take itself for all replicas.
+            // A node that has not yet discovered its peers would consider itself the only replica.
             StoreCall.retried("reach all CQL nodes", () -> requireRing(session, instance));
             for (final String statement : List.of(
                 "CREATE KEYSPACE IF NOT EXISTS " + KEYSPACE + " WITH replication = " + replication(instance),

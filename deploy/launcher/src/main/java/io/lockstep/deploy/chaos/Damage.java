@@ -5,16 +5,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the verifier found, in figures.
+ * Counts parsed from the verifier's output.
  *
- * @param events  that the nodes have recorded; 0 if the verifier did not say.
- * @param lost    that a store lacks.
- * @param doubled records that are there again.
- * @param differ  records and rows that are not as they should be.
+ * @param events recorded by the nodes; 0 if the verifier did not report it.
+ * @param lost missing from a store.
+ * @param doubled duplicate records.
+ * @param differ records and rows with wrong content.
  */
 record Damage(long events, long lost, long doubled, long differ)
 {
-    /** Before the first look. */
+    /** The value before the first verification. */
     static final Damage NOT_LOOKED_FOR = new Damage(0, 0, 0, 0);
 
     private static final Pattern EVENTS = Pattern.compile("all: \\d+ checks, (\\d+) events");
@@ -39,7 +39,7 @@ record Damage(long events, long lost, long doubled, long differ)
         return new Damage(events, lost, doubled, differ);
     }
 
-    /** A store that does not answer the verifier in time says nothing of what it holds. */
+    /** Whether the verifier could not read a store, which makes its result inconclusive. */
     static boolean isUnread(final List<String> verifierLines)
     {
         return verifierLines.stream().anyMatch((line) -> UNREAD.matcher(line).find());

@@ -1,12 +1,12 @@
 package io.lockstep.deploy.chaos;
 
 /**
- * What differs between the answers that clients had and the records of the nodes. Immutable.
+ * Counts of mismatches between the clients' responses and the nodes' events. Immutable.
  *
- * @param lost       acknowledged, but not recorded.
- * @param doubled    applied more than once.
- * @param otherwise  answered with something else than what happened, or never asked for.
- * @param disordered recorded before a command whose answer its client already had.
+ * @param lost acknowledged but not recorded.
+ * @param doubled applied more than once.
+ * @param otherwise the response contradicts the events, or the command was never sent.
+ * @param disordered recorded before a command that was acknowledged before it was sent.
  */
 record Discrepancies(long lost, long doubled, long otherwise, long disordered)
 {
@@ -17,7 +17,7 @@ record Discrepancies(long lost, long doubled, long otherwise, long disordered)
         return equals(NONE);
     }
 
-    /** @return the greater number of each, for nodes that miss the same command. */
+    /** The maximum of each count, so that a command missing on several nodes counts once. */
     Discrepancies most(final Discrepancies other)
     {
         return new Discrepancies(Math.max(lost, other.lost), Math.max(doubled, other.doubled),

@@ -2,27 +2,25 @@ package io.lockstep.deploy.chaos;
 
 import java.util.Random;
 
-/**
- * What faults are done to. No method waits for long. Used from one thread.
- */
+/** The controls through which fault injectors act on an exchange. No method blocks for long. Not thread-safe. */
 interface Exchange
 {
-    /** In place of a node: none leads. */
+    /** Sentinel node id: there is no leader. */
     int NO_LEADER = -1;
 
     boolean isRunning(String process);
 
-    /** @return exit code of a process that has ended. */
+    /** The exit code of a terminated process. */
     int exitCode(String process);
 
     void kill(String process);
 
-    /** Ask a process to end, and return at once. */
+    /** Sends SIGTERM without waiting. */
     void stop(String process);
 
     void start(String process);
 
-    /** @param dieAt a point of its work and how often it gets there before it dies, or "" for never. */
+    /** @param dieAt a fail point as {@code POINT/COUNT}, or an empty string for none. */
     void startBridge(String dieAt);
 
     void freeze(String process);
@@ -31,31 +29,31 @@ interface Exchange
 
     int leader();
 
-    /** Have the nodes take a snapshot, if one of them leads. */
+    /** Requests a snapshot from the nodes, without waiting for it. */
     void beginSnapshot();
 
     boolean isNodeReady(int node);
 
-    /** @return true once the node has found the events of the others equal to its own since it started. */
+    /** Whether the node has matched its chain hash with its peers' since it started. */
     boolean hasAgreed(int node);
 
-    /** Has a node that runs write its threads to its log, and tells its status. */
+    /** Makes a running node dump its threads to its log, and returns its status. */
     String describe(int node);
 
-    /** Damage a file of a node that does not run. */
+    /** Corrupts a file of a stopped node. */
     void damageFile(int node, Random random);
 
-    /** Delete all data of a node that does not run. */
+    /** Deletes all data of a stopped node. */
     void erase(int node);
 
-    /** Only while the bridge does not run. Orders to it stay. */
+    /** Deletes the stopped bridge's journal, but keeps pending rebuild requests. */
     void deleteJournal();
 
     void rebuild(Store store);
 
-    /** @return true once the bridge has emptied the store. */
+    /** Whether the bridge has emptied the store for a rebuild. */
     boolean isEmptied(Store store);
 
-    /** @return for each {@link Store} the last event that the bridge says is in it; 0 if it does not say. */
+    /** The last stored eventSeq that the bridge reports, by {@link Store} ordinal; 0 if unknown. */
     long[] storedSeqs();
 }

@@ -2,78 +2,78 @@ package io.lockstep.deploy.chaos;
 
 import java.util.Locale;
 
-/** What can happen to settlement and cluster. */
+/** The faults that settlement and cluster chaos runs inject. */
 enum Fault
 {
-    /** The bridge dies at a named point of its work. */
+    /** The bridge halts at a named fail point. */
     BRIDGE_DEAD_AT_POINT,
-    /** The bridge is killed at any moment, also while it starts. */
+    /** The bridge is killed at a random time, possibly during start-up. */
     BRIDGE_KILLED,
     /** The bridge is killed and its journal deleted. */
     JOURNAL_WIPED,
-    /** The broker is killed and comes back. */
+    /** The only broker is killed and restarted. */
     KAFKA_KILLED,
-    /** The broker does not answer for a while. */
+    /** The only broker is paused with SIGSTOP. */
     KAFKA_ASLEEP,
-    /** The database is killed and comes back. */
+    /** The only CQL node is killed and restarted. */
     DATABASE_KILLED,
-    /** The database does not answer for a while. */
+    /** The only CQL node is paused with SIGSTOP. */
     DATABASE_ASLEEP,
-    /** One of several brokers is killed and comes back. */
+    /** One of several brokers is killed and restarted. */
     BROKER_KILLED,
-    /** One of several brokers does not run for a while. */
+    /** One of several brokers is paused with SIGSTOP. */
     BROKER_PAUSED,
-    /** One broker's replication as a follower is held back. */
+    /** One broker's replication as a follower is blocked. */
     BROKER_SLOW,
     /** Every partition gets another leader. */
     LEADERSHIP_MOVED,
     /** A rolling restart of all brokers. */
     BROKERS_RESTARTED,
-    /** One of several CQL nodes is killed and comes back. */
+    /** One of several CQL nodes is killed and restarted. */
     CQL_NODE_KILLED,
-    /** One of several CQL nodes does not run for a while. */
+    /** One of several CQL nodes is paused with SIGSTOP. */
     CQL_NODE_PAUSED,
-    /** One of several CQL nodes answers late. */
+    /** One of several CQL nodes responds late. */
     CQL_NODE_SLOW,
     /** A rolling restart of all CQL nodes. */
     CQL_NODES_RESTARTED,
-    /** The leader is killed and comes back. */
+    /** The leader is killed and restarted. */
     LEADER_KILLED,
-    /** A follower is killed and comes back. */
+    /** A follower is killed and restarted. */
     FOLLOWER_KILLED,
-    /** Two nodes are killed at once, so nobody can lead. */
+    /** Two nodes are killed at once, so the cluster loses its quorum. */
     TWO_NODES_KILLED,
     /** All nodes are killed at once. */
     ALL_NODES_KILLED,
-    /** The leader is told to end, and ends in its own order. */
+    /** The leader gets SIGTERM and shuts down cleanly. */
     LEADER_STOPPED,
-    /** The leader does not run for a while, and does not know it. */
+    /** The leader is paused with SIGSTOP. */
     LEADER_ASLEEP,
-    /** A follower does not run for a while, and does not know it. */
+    /** A follower is paused with SIGSTOP. */
     FOLLOWER_ASLEEP,
-    /** Leader and followers do not hear each other; clients are heard by all. */
+    /** A network partition separates the leader from the followers; clients still reach all nodes. */
     LEADER_CUT_OFF,
-    /** A follower and the others do not hear each other. */
+    /** A network partition separates one follower from the other nodes. */
     FOLLOWER_CUT_OFF,
-    /** The followers do not hear the leader, but it hears them. */
+    /** One-way partition: the leader's datagrams to the followers are dropped. */
     LEADER_UNHEARD,
-    /** The leader does not hear the followers, but they hear it. */
+    /** One-way partition: the followers' datagrams to the leader are dropped. */
     LEADER_DEAF,
-    /** A part of all datagrams between nodes is lost. */
+    /** A percentage of the datagrams between nodes is dropped. */
     DATAGRAMS_LOST,
-    /** A node has no room on its disk for a while. */
+    /** A node's disk is full for a while. */
     DISK_FULL,
-    /** A node dies while all take a snapshot. */
+    /** A node is killed while the nodes take a snapshot. */
     SNAPSHOT_KILLED,
-    /** The clock of a node jumps by up to an hour, and back. */
+    /** The wall clock of the leader or of all nodes jumps by up to an hour, and then back. */
     CLOCK_SET,
-    /** A file of a node is damaged while the node does not run. */
+    /** A file of a stopped node is corrupted. */
     FILE_DAMAGED,
-    /** All nodes lose power at once, with what was not forced to their disks. */
+    /** All nodes lose power at once, and with it all writes that were not fsynced. */
     POWER_CUT,
-    /** The topics are deleted and filled again. */
+    /** The topics are deleted and rebuilt. */
     TOPICS_WIPED,
-    /** The keyspace is dropped and filled again. */
+    /** The keyspace is dropped and rebuilt. */
     KEYSPACE_WIPED;
 
     String words()

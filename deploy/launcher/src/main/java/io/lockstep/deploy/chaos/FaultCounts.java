@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How often each fault has happened. Used from one thread. */
+/** Counts the completed faults by kind. Not thread-safe. */
 final class FaultCounts
 {
     private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);

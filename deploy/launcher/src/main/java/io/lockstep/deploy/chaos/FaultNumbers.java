@@ -8,48 +8,44 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * How many faults are asked for.
+ * The fault plan of a settlement chaos run: how many faults to inject into each component.
  *
- * @param bridgeKills    half of them at named points.
- * @param kafkaFaults    half of them kills, else the broker sleeps; of single replicas if there are several.
- * @param databaseFaults the same.
- * @param leaderKills    of the cluster.
- * @param wipes          of each: journal, topics and keyspace.
+ * @param bridgeKills half of them at fail points.
+ * @param kafkaFaults half kills and half pauses, or single-replica faults if the store is replicated.
+ * @param databaseFaults as for Kafka.
+ * @param leaderKills kills of the cluster's leader.
+ * @param wipes for each of journal, topics and keyspace.
  */
 public record FaultNumbers(int bridgeKills, int kafkaFaults, int databaseFaults, int leaderKills, int wipes)
 {
-    /** A few of each, for a run of two minutes. */
+    /** A few faults of each kind, for a two-minute run. */
     public static final FaultNumbers SHORT = new FaultNumbers(4, 1, 1, 1, 1);
 
-    /** What one round has. */
     public static final int BRIDGE_KILLS_A_ROUND = 20;
     private static final int STORE_FAULTS_A_ROUND = 3;
     private static final int ROUNDS_TO_A_WIPE = 3;
     private static final int REPLICA_FAULTS_A_ROUND = 6;
-    /** A rolling restart takes as long as three kills. */
+    /** Rolling restarts are rare, because one takes as long as three kills. */
     private static final int FAULTS_TO_A_ROLLING_RESTART = 20;
     private static final List<Fault> BROKER_FAULTS =
         List.of(Fault.BROKER_KILLED, Fault.BROKER_PAUSED, Fault.LEADERSHIP_MOVED, Fault.BROKER_SLOW);
     private static final List<Fault> CQL_NODE_FAULTS =
         List.of(Fault.CQL_NODE_KILLED, Fault.CQL_NODE_PAUSED, Fault.CQL_NODE_SLOW);
 
-    /**
-     * @param rounds more than 0.
-     * @return what they have together.
-     */
+    /** The plan for a positive number of rounds, on unreplicated stores. */
     public static FaultNumbers ofRounds(final int rounds)
     {
         return new FaultNumbers(BRIDGE_KILLS_A_ROUND * rounds, STORE_FAULTS_A_ROUND * rounds,
             STORE_FAULTS_A_ROUND * rounds, rounds, Math.max(1, rounds / ROUNDS_TO_A_WIPE));
     }
 
-    /** Rounds of six faults of each replicated store and one kill of the bridge. */
+    /** The plan for replicated stores: each round has six faults per replicated store and one bridge kill. */
     public static FaultNumbers ofRounds(final int rounds, final StoreLayout stores)
     {
         return ofReplicas(stores, rounds, REPLICA_FAULTS_A_ROUND * rounds, REPLICA_FAULTS_A_ROUND * rounds);
     }
 
-    /** One fault of each kind for each replicated store, and one kill of the bridge. */
+    /** One fault of each kind per replicated store, and one bridge kill. */
     public static FaultNumbers oneOfEach(final StoreLayout stores)
     {
         return ofReplicas(stores, 1, BROKER_FAULTS.size() + 1, CQL_NODE_FAULTS.size() + 1);
@@ -63,9 +59,8 @@ public record FaultNumbers(int bridgeKills, int kafkaFaults, int databaseFaults,
     }
 
     /**
-     * @param index from 0 on.
-     * @param parts in all.
-     * @return the numbers of one part; those of all parts add up to these.
+     * Splits the plan into {@code parts} whose counts add up to this one's, and returns the part at {@code index}, from
+     * 0.
      */
     FaultNumbers part(final int index, final int parts)
     {
@@ -105,7 +100,7 @@ public record FaultNumbers(int bridgeKills, int kafkaFaults, int databaseFaults,
         return shuffled(withRollingRestarts(databaseFaults, CQL_NODE_FAULTS, Fault.CQL_NODES_RESTARTED), random);
     }
 
-    /** The first rolling restart comes when each other kind has had its turn. */
+    /** Adds the first rolling restart only if the count also covers one fault of every other kind. */
     private static List<Fault> withRollingRestarts(final int number, final List<Fault> kinds, final Fault restart)
     {
         final int restarts = (number - kinds.size() + FAULTS_TO_A_ROLLING_RESTART - 1) / FAULTS_TO_A_ROLLING_RESTART;

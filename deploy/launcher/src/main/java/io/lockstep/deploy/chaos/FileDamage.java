@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
 
-/** Damages a file as a disk can: a bit turns, a block becomes zeros or another block, the end is missing. Stateless. */
+/** Corrupts a file as a failing disk might: a flipped bit, a zeroed or misdirected block, or truncation. Stateless. */
 final class FileDamage
 {
     private static final int BLOCK = 4_096;
@@ -22,12 +22,11 @@ final class FileDamage
     }
 
     /**
-     * Damage one file of a node that does not run: a recording of its log, its events or a snapshot, a catalogue, or
-     * the list of its terms.
+     * Corrupts one file of a stopped node: a recording (log, events or snapshot), an archive catalog or the recording
+     * log.
      *
-     * @param data   folder of the node.
-     * @param random that chooses file, place and kind.
-     * @return what was done, in words.
+     * @param data the node's data directory.
+     * @return a description of the corruption.
      */
     static String of(final Path data, final Random random)
     {
@@ -81,7 +80,7 @@ final class FileDamage
                     final byte first = block.get(0);
                     block.clear();
                     channel.read(block, written(channel, random));
-                    // That one may begin with the same.
+                    // Guarantee a change, even if the other block has the same content.
                     block.put(0, (byte)(first + 1));
                     what = "another block";
                 }
@@ -100,7 +99,9 @@ final class FileDamage
         }
     }
 
-    /** Most of a recording's file is empty, and damage there would be none. */
+    /**
+     * Picks the offset of a non-zero byte. Most of a segment file is unused, and corruption there would be harmless.
+     */
     private static long written(final FileChannel channel, final Random random) throws IOException
     {
         final ByteBuffer one = ByteBuffer.allocate(1);
@@ -113,7 +114,7 @@ final class FileDamage
             {
                 return place;
             }
-            // The written part comes first.
+            // The data is at the start of the file, so narrow the search.
             end = i % 10 == 9 ? Math.max(BLOCK, end / 2) : end;
         }
         return 0;

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A node dies, and one of its files is damaged. It is right when the node refuses to start with it. When it does start,
- * it must agree with the others. Either way it gets an empty disk afterwards, which it fills from them.
+ * Kills a node and corrupts one of its files. The node must then either fail to start or agree with its peers. Either
+ * way its disk is erased afterwards, and it rebuilds from the peers.
  */
 final class FileTrouble extends Trouble
 {
@@ -32,19 +32,19 @@ final class FileTrouble extends Trouble
         recovery = new NodeRecovery(exchange, traffic, progress);
     }
 
-    /** @return how often a node refused its files. */
+    /** How often a node failed to start with a corrupt file. */
     int refusedCount()
     {
         return refusedCount;
     }
 
-    /** @return how often a node started with them, and agreed with the others. */
+    /** How often a node started with a corrupt file and agreed with its peers. */
     int harmlessCount()
     {
         return harmlessCount;
     }
 
-    /** @return how often nodes or clients did not recover by themselves. */
+    /** How often nodes or clients did not recover unaided. */
     int stuckCount()
     {
         return recovery.stuckCount();

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Everything that clients asked for, compared with what a node recorded. Each command carries its place in the history
- * as the id by which the exchange knows it again. Used from one thread at a time.
+ * All commands that the clients sent, for comparison with one node's events. A command's index is encoded in its client
+ * order id or transfer id, by which its events are matched. Used by one thread at a time.
  */
 final class History
 {
@@ -16,15 +16,12 @@ final class History
     private final String prefix;
     private long unaskedCount;
 
-    /**
-     * @param prefix of all ids, unlike that of any other history of the exchange.
-     */
+    /** @param prefix of all ids; unique among the histories of one exchange. */
     History(final String prefix)
     {
         this.prefix = prefix + SEPARATOR;
     }
 
-    /** @return id of the next command. */
     String nextId()
     {
         return prefix + operations.size();
@@ -47,7 +44,7 @@ final class History
         return operations.stream().filter(Operation::isAnswered).count();
     }
 
-    /** Begin to compare with another node. */
+    /** Resets the matched events before a comparison with another node. */
     void forgetRecords()
     {
         unaskedCount = 0;
@@ -55,11 +52,10 @@ final class History
     }
 
     /**
-     * A node has recorded that a command was applied.
+     * Notes an event that shows a command was applied.
      *
-     * @param id       that the command carried; those of other clients are left out.
-     * @param eventSeq of the event.
-     * @param orderId  of the order that it made, or 0.
+     * @param id the command's id; ids with another prefix are ignored.
+     * @param orderId of the order that the command created, or 0.
      */
     void onRecorded(final String id, final long eventSeq, final long orderId)
     {
@@ -78,7 +74,7 @@ final class History
         }
     }
 
-    /** @return what is wrong with the records of the node. */
+    /** Counts the mismatches with the events noted so far. */
     Discrepancies compare()
     {
         return new Discrepancies(
@@ -88,7 +84,7 @@ final class History
             disorderedCount());
     }
 
-    /** A command that was sent after the answer to another one must come after it in the records. */
+    /** Checks linearizability: a command sent after another's response must be recorded after that command. */
     private long disorderedCount()
     {
         final List<Operation> answered = operations.stream()
@@ -97,7 +93,7 @@ final class History
         long disordered = 0;
         long highestSeq = 0;
         int next = 0;
-        // Clients add their operations in the order in which they send them.
+        // The operations are in send order.
         for (final Operation operation : operations)
         {
             while (next < answered.size() && answered.get(next).answeredNs() < operation.sentNs())

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a command of this program with networks, mounts and processes that the rest of the machine does not see. The
- * kernel removes all of them when the command has ended, however it ends. Stateless.
+ * Re-executes the launcher in private network, mount and PID namespaces. The kernel removes them when the command
+ * exits, even if it is killed. Stateless.
  */
 public final class Isolation
 {
@@ -28,9 +28,7 @@ public final class Isolation
     {
     }
 
-    /**
-     * @return why this machine or user cannot have it; empty when it can.
-     */
+    /** Why this machine or user cannot create the namespaces; empty if it can. */
     public static String reasonMissing()
     {
         try
@@ -57,12 +55,7 @@ public final class Isolation
             "needs a kernel and a container that allow namespaces";
     }
 
-    /**
-     * Run this program again, isolated.
-     *
-     * @param arguments of its command line.
-     * @return its exit code.
-     */
+    /** Runs the launcher with these arguments in new namespaces, and returns its exit code. */
     public static int run(final List<String> arguments)
     {
         final List<String> command = new ArrayList<>(UNSHARE);
@@ -70,7 +63,7 @@ public final class Isolation
         command.addAll(arguments);
         try
         {
-            // Its standard input is a pipe from here: see endWithCaller.
+            // Standard input stays a pipe from this process: see endWithCaller.
             final Process process = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT).redirectError(ProcessBuilder.Redirect.INHERIT).start();
             return AbortOnInterrupt.during(() -> end(process), () -> await(process));
@@ -108,7 +101,7 @@ public final class Isolation
         process.destroyForcibly();
     }
 
-    /** Have the isolated program end when whoever runs it is gone, also when that was killed. */
+    /** Makes the isolated process exit when its standard input closes, which happens even if the caller is killed. */
     public static void endWithCaller()
     {
         final Thread thread = new Thread(() ->

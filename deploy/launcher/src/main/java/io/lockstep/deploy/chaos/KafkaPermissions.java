@@ -19,7 +19,10 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Sets up the users of a secured Kafka. The bridge gets the ACLs of docs/operating/stores.md, no more. Stateless. */
+/**
+ * Creates the users and ACLs of a secured Kafka. The bridge gets exactly the ACLs listed in docs/operating/stores.md.
+ * Stateless.
+ */
 final class KafkaPermissions
 {
     static final String LEASE_TOPIC = "settlement.writer";

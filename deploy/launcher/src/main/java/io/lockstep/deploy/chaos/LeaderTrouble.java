@@ -4,7 +4,7 @@ import io.lockstep.deploy.instance.Instance;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** The leader of the cluster is killed. It works again when it follows the new leader. */
+/** Kills the cluster's leader and restarts it. It has recovered when it is ready again. */
 final class LeaderTrouble extends Trouble
 {
     private static final int MAX_AWAY_MS = 5_000;
@@ -54,7 +54,7 @@ final class LeaderTrouble extends Trouble
     {
         if (!exchange.isRunning(Instance.node(victim)))
         {
-            // On a busy machine a time-out inside a node may end its first start.
+            // On a busy machine an internal timeout may abort a node's first start.
             exchange.start(Instance.node(victim));
         }
         return exchange.isNodeReady(victim);

@@ -23,17 +23,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Gives each node a network and a disk of its own, so that they can fail. Only for a process that {@link Isolation}
- * runs: nothing here is taken back, because it ends with that process. Used from one thread.
+ * Gives each node its own network namespace, loopback disk and clock, so that these can fail independently. Use it only
+ * under {@link Isolation}: it undoes nothing, and relies on the namespaces ending with the process. Not thread-safe.
  */
 final class Machines
 {
-    /** Addresses of the private network. */
+    /** Address prefix of the private network. */
     static final String SUBNET = "10.111.0.";
 
     static final List<Integer> NODES = List.of(0, 1, 2);
 
-    /** What else than {@link Isolation} a fault needs. */
+    /** The programs that each fault needs in addition to {@link Isolation}. */
     private static final Map<Fault, List<String>> PROGRAMS = Map.of(
         Fault.LEADER_CUT_OFF, List.of("nft"), Fault.FOLLOWER_CUT_OFF, List.of("nft"),
         Fault.LEADER_UNHEARD, List.of("nft"), Fault.LEADER_DEAF, List.of("nft"), Fault.DATAGRAMS_LOST, List.of("nft"),
@@ -45,7 +45,7 @@ final class Machines
     private static final String TABLE = "ip lockstep";
     private static final int CLIENT = 254;
     private static final String MTU = "65535";
-    /** On memory, and only this process and its children see it. */
+    /** On a tmpfs that only this mount namespace sees. */
     private static final Path MOUNTS = Path.of("/run/lockstep");
     private static final String FILLER = "filler";
     private static final String CLOCK_LIBRARY = "libfaketimeMT.so.1";
@@ -58,8 +58,9 @@ final class Machines
     }
 
     /**
-     * @param isIsolated whether {@link Isolation} runs this process.
-     * @return the faults that this machine cannot have.
+     * The faults that cannot be injected on this machine.
+     *
+     * @param isIsolated whether this process runs under {@link Isolation}.
      */
     static Set<Fault> missing(final boolean isIsolated)
     {
@@ -68,14 +69,14 @@ final class Machines
             .collect(Collectors.toCollection(() -> EnumSet.noneOf(Fault.class)));
     }
 
-    /** @return the programs for faults that this machine lacks. */
+    /** The fault-injection programs that are not installed. */
     static Set<String> missingPrograms()
     {
         return PROGRAMS.values().stream().flatMap(List::stream).filter((name) -> !Programs.has(name))
             .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Make a network of a switch and a cable to each node. */
+    /** Creates a Linux bridge, and a veth pair from it into each node's network namespace. */
     void connect()
     {
         run("mount", "-t", "tmpfs", "tmpfs", "/run");
@@ -102,18 +103,18 @@ final class Machines
         return SUBNET + (node + 1);
     }
 
-    /** @return the program that starts a process on the machine of a node. */
+    /** The wrapper command that starts a process in a node's network namespace. */
     List<String> starter(final int node)
     {
         return List.of("nsenter", "--net=/run/netns/" + Instance.node(node));
     }
 
-    /** @return the same for a process whose clock can be set. That makes it slower. */
+    /** Like {@link #starter}, and preloads libfaketime so that the clock can be set. This slows the node down. */
     List<String> starterWithClock(final int node)
     {
         setClock(node, 0);
         final List<String> starter = new ArrayList<>(starter(node));
-        // Its time-outs go by the monotonic clock, which stays as it is.
+        // The node's timeouts use the monotonic clock, which is left unchanged.
         starter.addAll(List.of("env", "LD_PRELOAD=" + clockLibrary(), "FAKETIME_TIMESTAMP_FILE=" + clock(node),
             "FAKETIME_CACHE_DURATION=1", "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"));
         return starter;
@@ -137,12 +138,12 @@ final class Machines
         return Path.of("/run").resolve(Instance.node(node) + ".clock");
     }
 
-    /** Set the clock of a node that was started with one, within a second. */
+    /** Offsets the wall clock of a node started by {@link #starterWithClock}. Takes effect within a second. */
     void setClock(final int node, final int offsetSeconds)
     {
         try
         {
-            // The library must never read half a file.
+            // Replace the file atomically, so that libfaketime never reads a partial one.
             final Path next = clock(node).resolveSibling("next.clock");
             Files.writeString(next, String.format("%+d\n", offsetSeconds));
             Files.move(next, clock(node), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
@@ -153,13 +154,7 @@ final class Machines
         }
     }
 
-    /**
-     * Drop what arrives at a node, without a word to the sender.
-     *
-     * @param node    that hears nothing more from them.
-     * @param senders whose datagrams are lost.
-     * @param percent of them that are.
-     */
+    /** Silently drops {@code percent} of the packets that arrive at {@code node} from the {@code senders}. */
     void deafen(final int node, final List<Integer> senders, final int percent)
     {
         final StringBuilder rules = new StringBuilder("table " + TABLE + " { chain arrivals { " +
@@ -172,12 +167,12 @@ final class Machines
         inside(node, "nft", rules.append("}; }").toString());
     }
 
-    /** Let everybody hear everybody again. */
+    /** Removes all packet filters. */
     void heal()
     {
         for (final int node : NODES)
         {
-            // Without the first line there may be nothing to delete.
+            // Adding the table first makes its deletion succeed if there was none.
             inside(node, "nft", "add table " + TABLE + "; delete table " + TABLE);
         }
     }
@@ -189,7 +184,7 @@ final class Machines
         run(whole.toArray(String[]::new));
     }
 
-    /** Make a disk for each node, and put the nodes' data on it. */
+    /** Mounts a loopback ext4 disk for each node, and puts the nodes' data directories on them. */
     void addDisks()
     {
         try
@@ -201,7 +196,7 @@ final class Machines
                 run("mkfs.ext4", "-q", "-m", "0", image(node).toString());
                 Files.createDirectories(disk(node));
                 mount(node);
-                // A node fills an empty disk from the others.
+                // A node rebuilds from its peers only if its data directory is empty.
                 Files.delete(disk(node).resolve("lost+found"));
             }
             Files.createSymbolicLink(instance.data(""), MOUNTS);
@@ -227,7 +222,7 @@ final class Machines
         run("mount", "-o", "loop", image(node).toString(), disk(node).toString());
     }
 
-    /** Take the power from a disk: what was never forced is gone. No process may use it. */
+    /** Simulates a power cut: discards all writes that were not fsynced. No process may be using the disk. */
     void cutPower(final int node)
     {
         run("xfs_io", "-x", "-c", "shutdown", disk(node).toString());
@@ -235,7 +230,7 @@ final class Machines
         mount(node);
     }
 
-    /** Power cuts that lose nothing would show nothing; those that lose what was forced would blame the nodes. */
+    /** Checks the simulation itself: a power cut must lose unsynced data and keep fsynced data. */
     void tryPowerCut()
     {
         final Path forced = disk(0).resolve("forced");
@@ -264,12 +259,12 @@ final class Machines
         }
     }
 
-    /** Leave no room on a disk. */
+    /** Fills a node's disk completely. */
     void fill(final int node)
     {
         final Path filler = disk(node).resolve(FILLER);
         final long usable = disk(node).toFile().getUsableSpace();
-        // The disk itself takes some of what it calls usable.
+        // The file system needs some of the reported space for metadata.
         run("fallocate", "-l", Long.toString(Math.max(1, usable - usable / 64)), filler.toString());
         final byte[] zeros = new byte[BLOCK];
         try (OutputStream rest = Files.newOutputStream(filler, StandardOpenOption.APPEND))
@@ -281,12 +276,12 @@ final class Machines
         }
         catch (final IOException ex)
         {
-            // No room is left, which is what is wanted.
+            // The disk is full, as intended.
             return;
         }
     }
 
-    /** Make room again. */
+    /** Undoes {@link #fill}. */
     void clear(final int node)
     {
         run("rm", "-f", disk(node).resolve(FILLER).toString());

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Compares the history of clients with the events of each node, from where it last ended, and the states of the nodes
- * with each other. Used from one thread.
+ * Compares the clients' history with each node's events since the last comparison, and the nodes' state hashes with
+ * each other. Not thread-safe.
  */
 final class NodeComparison
 {
@@ -34,9 +34,10 @@ final class NodeComparison
     }
 
     /**
-     * @param history of clients that send nothing more.
-     * @return what is wrong, of all nodes together.
-     * @throws CommandFailure if the nodes differ from each other, or one cannot be read.
+     * Returns the discrepancies over all nodes.
+     *
+     * @param history whose clients have stopped sending.
+     * @throws CommandFailure if the nodes diverge or one cannot be read.
      */
     Discrepancies compare(final History history)
     {
@@ -62,7 +63,7 @@ final class NodeComparison
         return found;
     }
 
-    /** Have all nodes hash their state at one place of the log. */
+    /** Has all nodes hash their state at one log position, requires equal hashes, and returns the eventSeq there. */
     private long agreedEventSeq()
     {
         final Reply reply;

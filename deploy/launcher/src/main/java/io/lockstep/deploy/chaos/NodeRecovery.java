@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Looks after nodes until all of them take part again, and a client was answered. When that does not come by itself, it
- * counts as a failure, and all nodes are started anew. Used from one thread.
+ * Restarts exited nodes and waits until all are ready and a client has received a response. If that times out, it
+ * counts a failure and restarts all nodes. Not thread-safe.
  */
 final class NodeRecovery
 {
@@ -25,7 +25,7 @@ final class NodeRecovery
     private long stuckAtNs;
     private int stuckCount;
 
-    /** @param progress told what is missing when it takes long. */
+    /** @param progress receives the unmet conditions during a long wait. */
     NodeRecovery(final Exchange exchange, final Traffic traffic, final Consumer<String> progress)
     {
         this.progress = progress;
@@ -33,7 +33,7 @@ final class NodeRecovery
         this.traffic = traffic;
     }
 
-    /** The cause of the fault is gone. */
+    /** Starts the recovery, once the fault's cause has been removed. */
     void begin()
     {
         waiting = new StillWaiting(progress);
@@ -41,13 +41,16 @@ final class NodeRecovery
         stuckAtNs = System.nanoTime() + STUCK_NS;
     }
 
-    /** @return how often nodes or clients did not recover by themselves. */
+    /** How often nodes or clients did not recover unaided. */
     int stuckCount()
     {
         return stuckCount;
     }
 
-    /** Starts what has ended: a node that slept too long ends itself, and a busy machine may end a first start. */
+    /**
+     * Also restarts exited nodes: a node terminates after a long pause, and a first start can time out on a busy
+     * machine.
+     */
     boolean isDone()
     {
         final List<String> missing = new ArrayList<>();
@@ -81,7 +84,7 @@ final class NodeRecovery
             {
                 progress.accept(Instance.node(node) + " says " + exchange.describe(node));
             }
-            // A busy machine takes its time to write all threads.
+            // Give the nodes time to write their thread dumps.
             Await.until(WRITTEN_MS, () -> false);
             Machines.NODES.forEach((node) -> exchange.kill(Instance.node(node)));
         }

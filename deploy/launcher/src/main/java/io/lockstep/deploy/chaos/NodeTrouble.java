@@ -10,8 +10,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Nodes die, sleep, and lose their network, disk or power. All is well again when each takes part and a client was
- * answered. A node is started as an operator should: alone only once another one leads.
+ * Injects node faults: kills, pauses, network partitions, full disks, clock jumps and power cuts. The cluster has
+ * recovered when all nodes are ready and a client has received a response. As an operator should, it restarts a single
+ * node only after a new leader is elected.
  */
 final class NodeTrouble extends Trouble
 {
@@ -32,10 +33,10 @@ final class NodeTrouble extends Trouble
     private final Outages outages;
     private final Random random;
     private List<Integer> victims = List.of();
-    /** The victims have ended, and must be started again. */
+    /** Whether the victims have exited and must be restarted. */
     private boolean areDown;
 
-    /** @param machines null when only processes can fail. */
+    /** @param machines null if only process faults are possible. */
     NodeTrouble(
         final Exchange exchange, final Machines machines, final Traffic traffic, final Outages outages,
         final Random random, final Consumer<Fault> done, final Consumer<String> progress)
@@ -49,7 +50,7 @@ final class NodeTrouble extends Trouble
         this.random = random;
     }
 
-    /** @return how often nodes or clients did not recover by themselves. */
+    /** How often nodes or clients did not recover unaided. */
     int stuckCount()
     {
         return recovery.stuckCount();
@@ -113,7 +114,7 @@ final class NodeTrouble extends Trouble
         }
     }
 
-    /** Short ones as often as long ones: what matters lies around the time-outs of a second. */
+    /** Log-uniform, so that durations near the one-second timeouts are as likely as long ones. */
     private long durationMs()
     {
         return (long)(LEAST_MS * Math.pow((double)MOST_MS / LEAST_MS, random.nextDouble()));

@@ -1,22 +1,21 @@
 package io.lockstep.deploy.chaos;
 
-/** One command of a client, what it was answered, and what a node recorded of it. Used from one thread at a time. */
+/** One client command with its response and the events that a node recorded for it. Used by one thread at a time. */
 final class Operation
 {
     private static final long NONE = 0;
 
-    /** What the client asks for. */
     enum Kind
     {
         SELL, BUY, DEPOSIT, TRANSFER, WITHDRAWAL,
-        /** A purchase that nobody could pay: it must be refused. */
+        /** A buy order from the account without funds, which must be rejected. */
         UNAFFORDABLE
     }
 
-    /** What the client was told. */
+    /** The outcome reported to the client. */
     enum Answer
     {
-        /** Nothing: it may or may not have been applied. */
+        /** No response: the command may or may not have been applied. */
         NONE, APPLIED, REFUSED
     }
 
@@ -35,7 +34,7 @@ final class Operation
         this.sentNs = sentNs;
     }
 
-    /** The first answer counts; a client acts on it. */
+    /** Only the first response counts, because a client would act on it. */
     void onAnswer(final Answer given, final long orderId, final long nowNs)
     {
         if (Answer.NONE == answer)
@@ -46,7 +45,7 @@ final class Operation
         }
     }
 
-    /** @param orderId of the order that it made, or 0. */
+    /** @param orderId of the order that the command created, or 0. */
     void onRecorded(final long eventSeq, final long orderId)
     {
         recordedCount++;
@@ -54,7 +53,7 @@ final class Operation
         recordedOrderId = orderId;
     }
 
-    /** Before the records of another node are read. */
+    /** Resets the recorded outcome before another node's events are read. */
     void forgetRecords()
     {
         recordedCount = 0;
@@ -97,7 +96,7 @@ final class Operation
         return recordedCount > 1;
     }
 
-    /** @return true if the client was told something else than what the node recorded. */
+    /** Whether the response contradicts the node's events. */
     boolean isOtherwise()
     {
         return recordedCount > 0 &&

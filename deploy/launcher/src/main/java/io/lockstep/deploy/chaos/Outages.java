@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** For how long a service was interrupted, by fault. Used from one thread. */
+/** Collects outage durations by fault, and formats their percentiles. Not thread-safe. */
 final class Outages
 {
     private final Map<Fault, List<Long>> durationsMs = new EnumMap<>(Fault.class);
@@ -29,7 +29,7 @@ final class Outages
             percentile(durationsMs, 100);
     }
 
-    /** @return the least duration that so many of a hundred do not exceed. */
+    /** Nearest-rank percentile. */
     static long percentile(final List<Long> sorted, final int percent)
     {
         return sorted.get(Math.max(0, (sorted.size() * percent + 99) / 100 - 1));

@@ -14,8 +14,8 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the events that one node has recorded, and checks their chain. Tells the history of clients which of their
- * commands were applied. Used from one thread.
+ * Reads one node's recorded events, verifies their hash chain, and marks the applied commands in a history. Not
+ * thread-safe.
  */
 final class RecordedCommands
 {
@@ -30,13 +30,7 @@ final class RecordedCommands
         this.instance = instance;
     }
 
-    /**
-     * @param node    id.
-     * @param from    last event that is known.
-     * @param toSeq   last event to read.
-     * @param history to tell.
-     * @return the last event that was read.
-     */
+    /** Reads the events after {@code from} up to and including {@code toSeq}, and returns the last one's checkpoint. */
     Checkpoint read(final int node, final Checkpoint from, final long toSeq, final History history)
     {
         final PortLayout ports = instance.settings().ports();
@@ -66,7 +60,7 @@ final class RecordedCommands
 
     private static boolean pollTo(final EventTail tail, final long toSeq)
     {
-        // A pause after every poll would take minutes for a long history.
+        // Drain without pausing, or a long history would take minutes.
         while (tail.eventSeq() < toSeq && tail.poll((int)Math.min(FRAGMENTS, toSeq - tail.eventSeq())) > 0)
         {
             Thread.onSpinWait();
@@ -84,7 +78,7 @@ final class RecordedCommands
         else if (BalanceChangedDecoder.TEMPLATE_ID == event.templateId())
         {
             final BalanceChangedDecoder balance = event.balance();
-            // A transfer has an event for each side.
+            // A transfer emits an event for each side; count it once.
             if (BalanceReason.TRANSFER_IN != balance.reason())
             {
                 history.onRecorded(balance.transferId(), eventSeq, 0);

@@ -2,11 +2,11 @@ package io.lockstep.deploy.chaos;
 
 import java.util.List;
 
-/** The servers of a replicated store. Used from one thread. */
+/** The servers of a replicated store. Not thread-safe. */
 interface ReplicaSet
 {
     List<String> processes();
 
-    /** Whether all replicas serve and count for a quorum, so that the store can lose any one of them. */
+    /** Whether all replicas are up and count towards the quorum, so that the store tolerates the loss of any one. */
     boolean isInSync();
 }

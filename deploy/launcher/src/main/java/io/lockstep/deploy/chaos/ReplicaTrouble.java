@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One replica of a store fails at a time. It stays away until the bridge has written to the store without it, and the
- * next fault waits until all replicas are in sync. Subclasses add the faults that are particular to their store.
+ * Fails one replica of a store at a time. The replica stays down until the bridge has written to the store without it,
+ * and the next fault waits until all replicas are in sync. Subclasses add store-specific faults.
  */
 abstract class ReplicaTrouble extends Trouble
 {
-    /** How a replica is taken away. */
+    /** How a replica is taken down. */
     enum Outage
     {
         KILL, PAUSE, ROLLING_RESTART, OTHER
@@ -24,7 +24,7 @@ abstract class ReplicaTrouble extends Trouble
 
     private static final long GOES_ON_WITHIN_MS = TimeUnit.MINUTES.toMillis(3);
     private static final long RETURNS_WITHIN_MS = TimeUnit.MINUTES.toMillis(10);
-    /** The first batch that is seen may have been acknowledged before the fault. */
+    /** Two, because the first batch observed may have been acknowledged before the fault. */
     private static final int BATCHES_AS_PROOF = 2;
     private static final int MAX_BRIEF_PAUSE_MS = 4_000;
 
@@ -58,12 +58,12 @@ abstract class ReplicaTrouble extends Trouble
 
     abstract Outage outage(Fault which);
 
-    /** @return for how many milliseconds at least the fault lasts. */
+    /** Starts a store-specific fault, and returns its minimum duration in milliseconds. */
     abstract long beginOther(Fault which);
 
     abstract void endOther(Fault which);
 
-    /** Called at each step while such a fault lasts. */
+    /** Called at each step of a store-specific fault. */
     void continueOther()
     {
     }
@@ -73,7 +73,7 @@ abstract class ReplicaTrouble extends Trouble
         return replicas.processes().get(random.nextInt(replicas.processes().size()));
     }
 
-    /** Let the present fault last until the store has taken batches in spite of it. */
+    /** Extends the current fault until the store has acknowledged batches without the replica. */
     final void awaitProof(final String replica)
     {
         victim = replica;
@@ -113,7 +113,7 @@ abstract class ReplicaTrouble extends Trouble
         }
     }
 
-    /** Every second pause is as brief as a garbage collection: the replica wakes in the middle of the failover. */
+    /** Every second pause is as short as a GC pause, so that the replica resumes in the middle of the failover. */
     private long pause()
     {
         victim = anyReplica();
@@ -150,7 +150,7 @@ abstract class ReplicaTrouble extends Trouble
         };
     }
 
-    /** Advances a rolling restart. The start of the last replica is left to {@link #end}. */
+    /** Advances a rolling restart. {@link #end} starts the last replica. */
     private boolean isLastStopped(final Fault which)
     {
         if (!isAway)

@@ -3,9 +3,9 @@ package io.lockstep.deploy.chaos;
 /**
  * The replicated stores of an exchange.
  *
- * @param brokers   null if there is only one.
- * @param cqlNodes  null if there is only one.
- * @param failovers collects the times from the loss of a replica until settlement went on without it.
+ * @param brokers null if Kafka is not replicated.
+ * @param cqlNodes null if Cassandra is not replicated.
+ * @param failovers collects the times from the loss of a replica until settlement resumed.
  */
 record Replication(BrokerSet brokers, ReplicaSet cqlNodes, Outages failovers)
 {

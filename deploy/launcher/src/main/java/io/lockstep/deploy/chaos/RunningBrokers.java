@@ -25,7 +25,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 
-/** The brokers of an instance on this machine, as an operator reaches them. */
+/** Controls a local instance's brokers through Kafka's admin client, as the operator user. */
 final class RunningBrokers implements BrokerSet, AutoCloseable
 {
     private static final TopicPartition LEASE = new TopicPartition(KafkaPermissions.LEASE_TOPIC, 0);
@@ -104,8 +104,8 @@ final class RunningBrokers implements BrokerSet, AutoCloseable
     }
 
     /**
-     * Leaders reject the follower's fetches, and it retries them. Kafka's replication throttle would not do: it exempts
-     * replicas in the ISR. The broker's heartbeats go to the controllers under another name.
+     * A deny ACL makes leaders reject the follower's fetches, which it retries. Kafka's replication throttle would not
+     * work, because it exempts replicas in the ISR. The broker's heartbeats use another principal and continue.
      */
     private static AclBinding noFetch(final String process)
     {
@@ -135,7 +135,7 @@ final class RunningBrokers implements BrokerSet, AutoCloseable
         });
     }
 
-    /** The replica after the present leader becomes the preferred one. */
+    /** Makes the replica after the current leader the preferred one. */
     private Map<TopicPartition, Optional<NewPartitionReassignment>> rotatedReplicas()
         throws ExecutionException, InterruptedException
     {

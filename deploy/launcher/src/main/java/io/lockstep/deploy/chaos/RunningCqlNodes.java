@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/** The CQL nodes of an instance on this machine, as the gateway's role sees them. */
+/** Monitors a local instance's CQL nodes through a session with the gateway's role. */
 final class RunningCqlNodes implements ReplicaSet, AutoCloseable
 {
     private static final SimpleStatement READ_ALL = SimpleStatement
@@ -36,7 +36,7 @@ final class RunningCqlNodes implements ReplicaSet, AutoCloseable
         return processes;
     }
 
-    /** Each node must coordinate a read of all replicas, which it can only when it takes all of them for up. */
+    /** Each node must coordinate a read at consistency ALL, which succeeds only if it sees all replicas as up. */
     @Override
     public boolean isInSync()
     {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** The processes of an instance on this machine. */
+/** Implements the fault controls on the real processes of a local instance. */
 final class RunningExchange implements Exchange
 {
     private static final String REBUILD = "rebuild";
@@ -24,7 +24,7 @@ final class RunningExchange implements Exchange
     private final LocalExchange exchange;
     private final Consumer<String> progress;
 
-    /** @param progress told which file was damaged. */
+    /** @param progress receives the description of each corrupted file. */
     RunningExchange(final Instance instance, final LocalExchange exchange, final Consumer<String> progress)
     {
         this.progress = progress;
@@ -65,7 +65,7 @@ final class RunningExchange implements Exchange
     @Override
     public void startBridge(final String dieAt)
     {
-        // It lives for seconds: what the optimising compiler makes would come too late.
+        // C1 only: the bridge lives for seconds, too briefly to benefit from C2.
         exchange.startBridge("-XX:TieredStopAtLevel=1",
             dieAt.isEmpty() ? "-Dlockstep.bridge.lives" : "-Dlockstep.bridge.die.at=" + dieAt);
     }

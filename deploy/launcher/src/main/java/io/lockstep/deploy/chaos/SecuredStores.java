@@ -7,14 +7,14 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.process.Progress;
 import java.util.TreeSet;
 
-/** The first start of stores that demand a logon: the superuser's only work. Stateless. */
+/** Bootstraps stores that require authentication. This is the only use of the superuser. Stateless. */
 public final class SecuredStores
 {
     private SecuredStores()
     {
     }
 
-    /** Starts the empty stores, creates their users, and gives bridge, verifier and gateway their logons. */
+    /** Starts the empty stores, creates their users, and configures the credentials of bridge, verifier and gateway. */
     public static void start(final Instance instance, final LocalExchange exchange, final Progress progress)
     {
         final InstanceSettings settings = instance.settings();

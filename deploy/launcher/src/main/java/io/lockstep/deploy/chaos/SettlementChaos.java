@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Has bridge, stores and leader fail while a market trades, and compares everything now and then. Used from one thread.
+ * Injects faults into the bridge, the stores and the leader while a market trades, and periodically verifies the stores
+ * against the nodes' events. Not thread-safe.
  */
 public final class SettlementChaos
 {
@@ -38,10 +39,8 @@ public final class SettlementChaos
     private Damage damage = Damage.NOT_LOOKED_FOR;
 
     /**
-     * @param instance that runs, with a market.
-     * @param exchange that runs it.
-     * @param progress told of each fault.
-     * @param seed     from which the faults follow.
+     * @param instance must be running, with a market simulator.
+     * @param seed determines the faults.
      */
     public SettlementChaos(
         final Instance instance, final LocalExchange exchange, final Progress progress, final long seed)
@@ -53,12 +52,11 @@ public final class SettlementChaos
     }
 
     /**
-     * Have the parts fail, several at a time, and compare everything after each share of the faults.
+     * Injects overlapping faults, and runs the verifier after each part of the plan.
      *
-     * @param numbers  of faults.
-     * @param checks   how often to compare.
-     * @param deadline after which no other fault begins, as {@link System#nanoTime()}.
-     * @return whether everything is as it should be.
+     * @param checks number of parts.
+     * @param deadline {@link System#nanoTime()} after which no new fault starts.
+     * @return true if no event was lost, duplicated or changed.
      */
     public boolean run(final FaultNumbers numbers, final int checks, final long deadline)
     {

@@ -2,12 +2,10 @@ package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.instance.Instance;
 
-/** Where the bridge writes. */
+/** The stores that the bridge writes to. */
 enum Store
 {
-    /** The broker. */
     KAFKA(Instance.KAFKA, "kafka"),
-    /** The CQL store. */
     DATABASE(Instance.CASSANDRA, "cql");
 
     private final String process;
@@ -24,7 +22,7 @@ enum Store
         return process;
     }
 
-    /** @return how the bridge calls it. */
+    /** The name of the bridge's sink for this store. */
     String sink()
     {
         return sink;

@@ -15,7 +15,7 @@ final class StoreCall
     {
     }
 
-    /** @param purpose completes "cannot ...". */
+    /** @param purpose verb phrase for the error message "cannot ...". */
     static <T> T retried(final String purpose, final Callable<T> request)
     {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;

@@ -3,8 +3,7 @@ package io.lockstep.deploy.chaos;
 import java.util.Arrays;
 
 /**
- * Whether the bridge writes to its stores: a store that works again shows it by a batch that it has acknowledged. Used
- * from one thread.
+ * Tracks the bridge's write progress per store, from which injectors infer that a store has recovered. Not thread-safe.
  */
 final class StoredEvents
 {
@@ -20,7 +19,7 @@ final class StoredEvents
         this.exchange = exchange;
     }
 
-    /** A bridge that starts tells where it finds the stores: that is no batch. */
+    /** Call it when the bridge restarts, so that the first positions it reports do not count as batches. */
     void forget()
     {
         Arrays.fill(storedSeq, UNKNOWN);
@@ -40,13 +39,13 @@ final class StoredEvents
         }
     }
 
-    /** @return a number that rises whenever the store has taken something. */
+    /** A counter that increases whenever a poll finds the store's position advanced. */
     long batches(final Store store)
     {
         return batches[store.ordinal()];
     }
 
-    /** @return last event that it ever had. */
+    /** The highest eventSeq that the store ever held. */
     long highestSeq(final Store store)
     {
         return highestSeq[store.ordinal()];

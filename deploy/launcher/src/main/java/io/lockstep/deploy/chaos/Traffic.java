@@ -32,7 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
 /**
- * Sessions that trade and move money without pause, on a thread of their own, and keep a history of every command. The
+ * Client sessions that continuously trade and move funds on their own thread, and record each command in a history. The
  * history may be read once {@link #finish} has returned.
  */
 final class Traffic implements AutoCloseable
@@ -43,7 +43,7 @@ final class Traffic implements AutoCloseable
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long FINISH_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(3);
-    /** Sales and purchases at one price follow each other, so the books stay small. */
+    /** Sells and buys alternate at the same price, so the book stays small. */
     private static final int PRICES = 16;
 
     private final Thread thread = new Thread(this::run, "traffic");
@@ -60,11 +60,9 @@ final class Traffic implements AutoCloseable
     private volatile long longestSilenceNs;
 
     /**
-     * Connect, and begin.
+     * Connects and starts sending.
      *
-     * @param instance with the market of {@link ClusterMarket}.
-     * @param history  to add to.
-     * @param random   that chooses the commands.
+     * @param instance must have the reference data of {@link ClusterMarket}.
      */
     Traffic(final Instance instance, final History history, final Random random)
     {
@@ -93,20 +91,20 @@ final class Traffic implements AutoCloseable
         thread.start();
     }
 
-    /** Begin to measure for how long no command is answered. */
+    /** Restarts the measurement of the longest gap between responses. */
     void watchSilence()
     {
         lastAnswerNs = System.nanoTime();
         longestSilenceNs = 0;
     }
 
-    /** @return longest time without an answer since {@link #watchSilence}. */
+    /** The longest gap between responses since {@link #watchSilence}. */
     long longestSilenceMs()
     {
         return TimeUnit.NANOSECONDS.toMillis(Math.max(longestSilenceNs, System.nanoTime() - lastAnswerNs));
     }
 
-    /** @return a number that rises with every answer. */
+    /** The number of responses so far. Throws if the client thread has failed. */
     long answerCount()
     {
         if (null != failure)
@@ -116,7 +114,7 @@ final class Traffic implements AutoCloseable
         return answerCount;
     }
 
-    /** Send nothing more, and wait until all is answered or given up. */
+    /** Stops sending, and waits until every command has a response or has timed out. */
     void finish()
     {
         isFinishing = true;
@@ -156,7 +154,7 @@ final class Traffic implements AutoCloseable
         }
     }
 
-    /** What a client could not do, and will try again. */
+    /** Logs a client error. The client retries by itself. */
     private static void log(final Instance instance, final Throwable error)
     {
         try
@@ -281,7 +279,7 @@ final class Traffic implements AutoCloseable
         @Override
         public void onExecutionReport(final ExecutionReportDecoder report)
         {
-            // The orders that it meets may be reported first.
+            // Reports for the matched resting orders may come first.
             if (Bool.TRUE == report.lastOfCommand())
             {
                 onAnswer(report.correlationId(), Operation.Answer.APPLIED, report.orderId());
@@ -298,13 +296,13 @@ final class Traffic implements AutoCloseable
         @Override
         public void onBalanceReport(final BalanceReportDecoder report)
         {
-            // Nobody asks for one.
+            // Balances are never queried.
         }
 
         @Override
         public void onOutcomeUnknown(final long correlationId, final int templateId)
         {
-            // It stays pending: an answer may still come.
+            // Keep the operation pending: a response may still arrive.
         }
     }
 }

@@ -8,18 +8,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One part that fails again and again, each time after it has recovered. Several parts take turns on one thread, so
- * their faults overlap.
+ * Injects a queue of faults into one component, each after the recovery from the last. It is a non-blocking state
+ * machine, so that several injectors can share a thread and their faults overlap.
  */
 abstract class Trouble
 {
     private enum Stage
     {
-        /** It works; the next fault may begin. */
+        /** Healthy; the next fault may start. */
         WELL,
-        /** It does not work. */
+        /** The fault is in effect. */
         FAILING,
-        /** The cause is gone; it has not shown yet that it works. */
+        /** The cause is removed, but the component has not yet shown progress. */
         RECOVERING
     }
 
@@ -42,7 +42,7 @@ abstract class Trouble
         faults.addAll(more);
     }
 
-    /** Begin no other fault. */
+    /** Discards the queued faults, except one that is already armed. */
     final void calmDown()
     {
         final Fault bound = faults.peek();
@@ -53,19 +53,19 @@ abstract class Trouble
         }
     }
 
-    /** @return true if nothing can keep the next fault from happening. */
+    /** Whether the next fault is already armed and can no longer be cancelled. */
     boolean isBound()
     {
         return false;
     }
 
-    /** @return the fault that comes next, or null. */
+    /** The next queued fault, or null. */
     final Fault next()
     {
         return faults.peek();
     }
 
-    /** @return the time of the present step. */
+    /** The time passed to the current step. */
     final long nowMs()
     {
         return stepMs;
@@ -77,10 +77,10 @@ abstract class Trouble
     }
 
     /**
-     * Do what is due.
+     * Advances the state machine.
      *
-     * @param nowMs by a clock that only runs forward.
-     * @return false when no fault is left and the part works.
+     * @param nowMs from a monotonic clock.
+     * @return false once no fault is left and the component is healthy.
      */
     final boolean step(final long nowMs)
     {
@@ -123,7 +123,7 @@ abstract class Trouble
         return true;
     }
 
-    /** @return for how many milliseconds at most the fault lasts. */
+    /** Starts the fault, and returns the milliseconds after which {@link #isOver} is called with {@code isDue} set. */
     abstract long begin(Fault which);
 
     boolean isOver(final Fault which, final boolean isDue)
@@ -131,7 +131,7 @@ abstract class Trouble
         return isDue;
     }
 
-    /** @return the fault that it has been in fact. */
+    /** Removes the cause, and returns the fault that actually occurred. */
     abstract Fault end(Fault which, long nowMs);
 
     abstract boolean hasRecovered(Fault which, long nowMs);

@@ -7,26 +7,21 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/**
- * All parts that fail, each at its own pace. Used from one thread.
- */
+/** Steps the injectors of a settlement chaos run, each at its own pace. Not thread-safe. */
 final class Troubles
 {
     private final StoredEvents stored;
     private final List<Trouble> all = new ArrayList<>();
     private final BridgeTrouble bridge;
-    /** Not yet given to the bridge: they are spread over the faults of replicas, which take much longer. */
+    /** Bridge faults not yet queued. They are spread over the replica faults, which take much longer. */
     private final Deque<Fault> bridgeFaults;
     private final int bridgeTotal;
     private final int replicaTotal;
     private int replicaDone;
 
     /**
-     * @param exchange    whose parts are to fail.
-     * @param replication of its stores. In a replicated store only single replicas fail.
-     * @param numbers     of faults.
-     * @param random      that decides what happens when.
-     * @param done        told of each fault after which all works again.
+     * @param replication in a replicated store only single replicas fail.
+     * @param done called for each fault after its recovery.
      */
     Troubles(
         final Exchange exchange, final Replication replication, final FaultNumbers numbers, final Random random,
@@ -36,7 +31,7 @@ final class Troubles
         final boolean hasBrokers = null != replication.brokers();
         final boolean hasCqlNodes = null != replication.cqlNodes();
         final Consumer<Fault> onReplica = done.andThen((fault) -> replicaDone++);
-        // Each has its own random numbers, so that what happens to one does not depend on when the others are asked.
+        // A generator per injector keeps its faults independent of the others' timing.
         final Trouble kafka = hasBrokers ? new BrokerTrouble(replication, exchange, stored, next(random), onReplica) :
             new StoreTrouble(Store.KAFKA, exchange, stored, next(random), done);
         final Trouble database = hasCqlNodes ?
@@ -61,10 +56,10 @@ final class Troubles
     }
 
     /**
-     * Do what is due.
+     * Advances all injectors.
      *
-     * @param nowMs by a clock that only runs forward.
-     * @return false when no fault is left and all works.
+     * @param nowMs from a monotonic clock.
+     * @return false once no fault is left and all components are healthy.
      */
     boolean step(final long nowMs)
     {
@@ -82,7 +77,7 @@ final class Troubles
         return isBusy;
     }
 
-    /** Begin no other fault. */
+    /** Discards the faults that have not started. */
     void calmDown()
     {
         bridgeFaults.clear();

@@ -2,7 +2,7 @@ package io.lockstep.deploy.chaos;
 
 import java.util.function.Consumer;
 
-/** A store is emptied. It is well again when it has as many events as before. */
+/** Has the bridge empty and rebuild a store, which has recovered once it reaches its previous eventSeq. */
 final class WipeTrouble extends Trouble
 {
     private final Exchange exchange;

@@ -1,4 +1,2 @@
-/**
- * Faults on purpose, on an exchange of its own, and a count of what they did.
- */
+/** Chaos runs: inject faults into a temporary exchange, and check for lost or duplicated data. */
 package io.lockstep.deploy.chaos;

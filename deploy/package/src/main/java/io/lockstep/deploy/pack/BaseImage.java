@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Says what the container image is made on, and what to do where that cannot be had. What makes the image names only
- * the file or the address that failed.
+ * Prints the container's base image, and the alternatives if it is unavailable. Jib's own error names only the file or
+ * URL that failed.
  */
 public final class BaseImage
 {
@@ -18,8 +18,8 @@ public final class BaseImage
     }
 
     /**
-     * @param arguments the base: an image's name, or tar:// and the path of a file.
-     * @throws IllegalArgumentException if there is no such file.
+     * @param arguments the base image: a name, or {@code tar://} followed by a file path.
+     * @throws IllegalArgumentException if the file is unreadable.
      */
     public static void main(final String[] arguments)
     {

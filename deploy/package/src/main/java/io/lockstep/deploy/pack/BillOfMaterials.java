@@ -20,9 +20,7 @@ import org.cyclonedx.model.License;
 import org.cyclonedx.model.LicenseChoice;
 import org.cyclonedx.model.Metadata;
 
-/**
- * Writes the bill of materials in CycloneDX's format: what is in the package, jar by jar. Stateless.
- */
+/** Writes a CycloneDX software bill of materials (SBOM) that lists every jar in the package. Stateless. */
 final class BillOfMaterials
 {
     private BillOfMaterials()
@@ -56,7 +54,7 @@ final class BillOfMaterials
     {
         final Component component =
             component(Component.Type.LIBRARY, library.group(), library.artifact(), library.version());
-        // An artifact may have several jars, such as one with native code.
+        // Reference by file name: an artifact may have several jars, such as one with native code.
         component.setBomRef(library.name());
         component.addHash(new Hash(Hash.Algorithm.SHA_256, sha256(library.jar())));
         final LicenseChoice licences = new LicenseChoice();

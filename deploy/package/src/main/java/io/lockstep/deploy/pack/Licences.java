@@ -19,10 +19,7 @@ import java.util.zip.ZipFile;
 import org.cyclonedx.model.LicenseChoice;
 import org.cyclonedx.util.LicenseResolver;
 
-/**
- * Writes down the licence of every jar that is not ours, with its text, and the notices that a jar brings along.
- * Stateless.
- */
+/** Writes the licence of every third-party jar with its text, and extracts the notices in the jars. Stateless. */
 final class Licences
 {
     private static final Pattern OWN_TEXT =
@@ -30,7 +27,7 @@ final class Licences
     private static final Pattern NO_TEXT = Pattern.compile(".*\\.(class|java|xml|json)", Pattern.CASE_INSENSITIVE);
 
     private static final String WITH_EXCEPTION = "GPL-2.0-with-classpath-exception";
-    /** Names that the CycloneDX library does not know, by what they have in common; the first that fits counts. */
+    /** Maps licence names unknown to the CycloneDX library to SPDX ids. The first match wins. */
     private static final Map<Pattern, String> OTHER_NAMES = new LinkedHashMap<>();
 
     static

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Makes {@code lockstep-VERSION.tar.gz} from the built modules, the folder that it unpacks to, and the bill of its
- * materials. The same sources give the same bytes.
+ * Builds {@code lockstep-VERSION.tar.gz} from the built modules, with its unpacked directory and its SBOM. The output
+ * is reproducible.
  */
 public final class PackageBuilder
 {
@@ -22,11 +22,7 @@ public final class PackageBuilder
     {
     }
 
-    /**
-     * @param arguments root of the sources, Maven's local repository, version, time that all files get, folder to
-     *                  write to.
-     * @throws IOException if a file cannot be read or written.
-     */
+    /** @param arguments source root, local Maven repository, version, timestamp for all files, output directory. */
     public static void main(final String[] arguments) throws IOException
     {
         final Path root = Path.of(arguments[0]);
@@ -61,7 +57,7 @@ public final class PackageBuilder
         TarGz.write(folder.root(), time, target.resolve(name + ".tar.gz"));
     }
 
-    /** Servers have no jar of their own: their modules are nothing but a class path. */
+    /** Kafka's and Cassandra's modules have no jar of their own, only a class path. */
     private static boolean isServer(final Path root, final String module)
     {
         try

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The folder that the archive unpacks to, made afresh. Each jar is in it once; {@code classpath/} says which module
- * needs which. Jars that only Kafka or Cassandra needs are in {@code lib/servers}, so that they can be left out. Used
- * from one thread.
+ * Assembles the package's directory from scratch. Each jar is stored once, and {@code classpath/} lists the jars of
+ * each module. Jars that only Kafka or Cassandra needs go into {@code lib/servers}, so that they can be omitted. Not
+ * thread-safe.
  */
 final class PackageFolder
 {
@@ -42,13 +42,13 @@ final class PackageFolder
         return root;
     }
 
-    /** Where each jar came from, by its name in the package. */
+    /** The source file of each jar, by its path in the package. */
     SortedMap<String, Path> jars()
     {
         return jars;
     }
 
-    /** Add our own processes before the servers, whose folder gets only what the processes did not need. */
+    /** Add Lockstep's modules before the servers, so that {@code lib/servers} gets only jars that they do not need. */
     void addModule(final String module, final List<Path> classpath, final boolean isServer) throws IOException
     {
         final List<String> lines = new ArrayList<>();
@@ -81,7 +81,7 @@ final class PackageFolder
         }
     }
 
-    /** A link costs nothing; where there can be none, a copy. */
+    /** Creates a hard link, or a copy where links are not possible. */
     void addFile(final Path source, final String name) throws IOException
     {
         final Path file = root.resolve(name);

@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.w3c.dom.Element;
 
-/**
- * Reads what each jar is and which licence it has, from the poms in Maven's local repository. Stateless.
- */
+/** Reads each jar's coordinates and licences from the poms in the local Maven repository. Stateless. */
 final class PomFiles
 {
     private final Path repository;
@@ -51,7 +49,7 @@ final class PomFiles
             .resolve(artifact + "-" + version + ".pom");
     }
 
-    /** A pom without licences has those of its parent. */
+    /** A pom without licences inherits those of its parent. */
     private List<Licence> licences(final Path pom) throws IOException
     {
         if (!Files.exists(pom))

@@ -7,16 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.w3c.dom.Element;
 
-/**
- * The modules that Maven builds, as the poms list them. A new one is packed without being named anywhere else.
- */
+/** Lists the Maven modules by following the poms, so that a new module is packaged automatically. */
 final class ReactorModules
 {
     private ReactorModules()
     {
     }
 
-    /** Paths, from the root, of all modules that write down a class path: those that something is started from. */
+    /** The root-relative paths of the runnable modules, which are those that write {@code target/classpath.txt}. */
     static List<String> withClasspath(final Path root) throws IOException
     {
         final List<String> found = new ArrayList<>();

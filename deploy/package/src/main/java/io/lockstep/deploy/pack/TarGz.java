@@ -14,7 +14,7 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /**
- * Writes a folder as a tar.gz whose bytes depend on its files alone: not on their order, times, owners or rights.
+ * Writes a directory as a reproducible tar.gz, independent of file order, timestamps, owners and permissions.
  * Stateless.
  */
 final class TarGz
@@ -30,7 +30,7 @@ final class TarGz
     static void write(final Path folder, final Instant time, final Path archive) throws IOException
     {
         final GzipParameters parameters = new GzipParameters();
-        // Jars are compressed already: more work would save nothing.
+        // Jars are already compressed, so a higher level would gain little.
         parameters.setCompressionLevel(Deflater.BEST_SPEED);
         final List<Path> paths;
         try (Stream<Path> all = Files.walk(folder))

@@ -1,4 +1,2 @@
-/**
- * Puts the package together while Maven builds: jars, class paths, licences, bill of materials, archive.
- */
+/** Assembles the package during the Maven build: jars, class paths, licences, SBOM and archive. */
 package io.lockstep.deploy.pack;
