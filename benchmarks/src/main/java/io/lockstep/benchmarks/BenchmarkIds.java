@@ -3,8 +3,8 @@ package io.lockstep.benchmarks;
 import io.lockstep.core.types.RequestId;
 
 /**
- * Client order ids from a counter: sixteen letters A to P, made with a few shifts so that making the id is not what is
- * measured.
+ * Encodes a counter as a client order id of sixteen letters, A to P. It takes only a few shifts, so that id generation
+ * does not distort the measurement.
  */
 final class BenchmarkIds
 {
@@ -14,16 +14,12 @@ final class BenchmarkIds
     {
     }
 
-    /**
-     * @param id    to set.
-     * @param value that makes it unique.
-     */
     static void set(final RequestId id, final long value)
     {
         id.set(letters(value & 0xFFFF_FFFFL), letters(value >>> Integer.SIZE), 0, 0, 0);
     }
 
-    /** Eight half bytes spread over eight bytes. */
+    /** Expands eight nibbles into eight ASCII letters. */
     private static long letters(final long low)
     {
         long spread = (low | (low << 16)) & 0x0000_FFFF_0000_FFFFL;

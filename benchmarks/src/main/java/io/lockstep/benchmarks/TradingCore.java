@@ -21,12 +21,10 @@ import java.util.function.Supplier;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * The core with one market and a thousand accounts that have money. Used from one thread.
- */
+/** Benchmark fixture: the state machine with one market and a thousand funded accounts. Single-threaded. */
 public final class TradingCore
 {
-    /** Price at which orders meet. */
+    /** The price at which the orders of {@link #trade} match. */
     public static final long MIDDLE = 5_000_000;
 
     private static final int ACCOUNTS = 1_000;
@@ -34,7 +32,7 @@ public final class TradingCore
     private static final long FUNDS = 1_000_000_000_000_000L;
     private static final long QUANTITY = 100;
     private static final int FEE_PPM = 2_000;
-    /** Of every such core. */
+    /** The chain id in the fixture's Genesis. */
     public static final long CHAIN_ID = 4711;
 
 
@@ -46,10 +44,8 @@ public final class TradingCore
     private long sequence;
 
     /**
-     * @param events        told what happens.
-     * @param beforeCommand told the time of each command before it is applied.
-     * @param afterCommand  called after each.
-     * @param nowNs         time of the first commands.
+     * @param beforeCommand receives each command's cluster time before the command is applied.
+     * @param nowNs cluster time of the set-up commands.
      */
     public TradingCore(
         final ExchangeEvents events, final LongConsumer beforeCommand, final Runnable afterCommand, final long nowNs)
@@ -116,14 +112,7 @@ public final class TradingCore
         afterCommand.run();
     }
 
-    /**
-     * Place a limit order.
-     *
-     * @param accountIndex any number; accounts are used round and round.
-     * @param side         of the order.
-     * @param price        of it.
-     * @param nowNs        time of the command.
-     */
+    /** Places a limit order. {@code accountIndex} wraps around the number of accounts. */
     public void place(final long accountIndex, final Side side, final long price, final long nowNs)
     {
         place.accountId = FIRST_ACCOUNT_ID + accountIndex % ACCOUNTS;
@@ -135,23 +124,14 @@ public final class TradingCore
         end(machine.placeOrder(place));
     }
 
-    /**
-     * One account sells, the next one buys all of it.
-     *
-     * @param index of the trade, from 0 on.
-     * @param nowNs time of both orders.
-     */
+    /** Makes one trade: account {@code index} sells, and the next account buys the full quantity. */
     public void trade(final long index, final long nowNs)
     {
         place(index, Side.SELL, MIDDLE, nowNs);
         place(index + 1, Side.BUY, MIDDLE, nowNs);
     }
 
-    /**
-     * Cancel the order that was placed last.
-     *
-     * @param nowNs time of the command.
-     */
+    /** Cancels the most recently placed order. */
     public void cancelLast(final long nowNs)
     {
         cancel.accountId = place.accountId;

@@ -1,4 +1,2 @@
-/**
- * Measurements of the exchange. Nothing depends on this module.
- */
+/** Benchmarks and load generators. The launcher starts their main classes by name; no production code imports them. */
 package io.lockstep.benchmarks;

@@ -8,12 +8,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * A node's own event encoder outside of a node, which hands each finished event over. Lives in this package because the
- * encoder is nobody else's business. Used from one thread.
+ * Runs the node's event encoder without a node, and passes each finished event to a handler. It is in the service's
+ * package because the encoder is package-private. Single-threaded.
  */
 public final class MadeEvents
 {
-    /** What a command takes in the consensus log, more or less. */
+    /** The approximate size of a command in the Raft log. */
     private static final long LOG_BYTES_PER_COMMAND = 192;
 
     private final CommandContext command = new CommandContext();
@@ -26,7 +26,10 @@ public final class MadeEvents
     private final EventHandler handler;
     private int length;
 
-    /** The publisher finishes an event before it begins the next one. */
+    /**
+     * A channel with room for one event. That suffices, because the publisher finishes each event before it claims the
+     * next.
+     */
     private final class OneEvent implements EventChannel
     {
         private long position;
@@ -43,13 +46,11 @@ public final class MadeEvents
         @Override
         public void commit()
         {
-            // It is handed over when the next one begins, or the command ends.
+            // The handler gets the event at the next claim, or at the end of the command.
         }
     }
 
-    /**
-     * @param handler told of each event, in order.
-     */
+    /** @param handler receives each event, in order. */
     public MadeEvents(final EventHandler handler)
     {
         this.handler = handler;
@@ -67,24 +68,20 @@ public final class MadeEvents
         }
     }
 
-    /**
-     * @return where a core is to tell what happened.
-     */
+    /** The listener to pass to the state machine. */
     public ExchangeEvents listener()
     {
         return encoder;
     }
 
-    /**
-     * @param nowNs cluster time of the next command.
-     */
+    /** Call before each command, with its cluster time. */
     public void beginCommand(final long nowNs)
     {
         command.logPosition += LOG_BYTES_PER_COMMAND;
         publisher.beginCommand(nowNs);
     }
 
-    /** The command has been applied. */
+    /** Call after each command. */
     public void endCommand()
     {
         publisher.endCommand();

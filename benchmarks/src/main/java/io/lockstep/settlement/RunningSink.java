@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A sink with the bridge's own loop, which brings it what a journal holds. Lives in this package because that loop is
- * nobody else's business. Any thread may ask how far it is.
+ * Drives a sink from a journal with the bridge's own {@link SinkRunner}, for benchmarks. It is in the bridge's package
+ * to reach package-private classes. Any thread may read its position.
  */
 public final class RunningSink implements AutoCloseable
 {
-    /** How far a sink is that has not opened its store. */
+    /** The position of a sink that has not opened its store yet. */
     public static final long NOT_OPEN = -1;
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -22,11 +22,10 @@ public final class RunningSink implements AutoCloseable
     private final SinkRunner runner;
 
     /**
-     * @param sink      to drive.
-     * @param status    that the sink tells too.
-     * @param journal   that reaches back to the first event.
-     * @param folder    where an operator's orders would be.
-     * @param maxEvents most events of a batch.
+     * @param status the status that the sink updates.
+     * @param journal must begin at the first event.
+     * @param folder directory that is polled for operator commands.
+     * @param maxEvents maximum batch size.
      */
     public RunningSink(
         final EventSink sink, final SinkStatus status, final EventJournal journal, final Path folder,
@@ -44,8 +43,9 @@ public final class RunningSink implements AutoCloseable
     }
 
     /**
-     * @return the last event that the store has, or {@link #NOT_OPEN}.
-     * @throws IllegalStateException when the sink has halted.
+     * Returns the sequence number of the last stored event, or {@link #NOT_OPEN}.
+     *
+     * @throws IllegalStateException if the sink has halted.
      */
     public long storedSeq()
     {
@@ -56,17 +56,13 @@ public final class RunningSink implements AutoCloseable
         return null == status.position() ? NOT_OPEN : status.position().eventSeq();
     }
 
-    /** The last event whose trade and balances the CQL store has. */
+    /** The last event whose trade and balance rows are in the CQL store. */
     public long tradesSeq()
     {
         return status.tradesEventSeq();
     }
 
-    /**
-     * Wait until the store has an event.
-     *
-     * @param eventSeq of it; 0 to wait until the store is open.
-     */
+    /** Waits until the store holds this event; with 0, until the store is open. */
     public void await(final long eventSeq)
     {
         final long deadlineNs = System.nanoTime() + PATIENCE_NS;

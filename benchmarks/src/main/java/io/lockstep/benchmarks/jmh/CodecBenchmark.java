@@ -30,9 +30,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/**
- * What a command costs to write and read, what an event costs to write, read and chain: every field each time.
- */
+/** Measures encoding and decoding a command, and encoding, decoding and chain-hashing an event. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -60,9 +58,7 @@ public class CodecBenchmark
     private long sequence;
     private long chainHash;
 
-    /**
-     * Write what the decoders will read.
-     */
+    /** Encodes the messages that the decoding benchmarks read. */
     @Setup
     public void setUp()
     {
@@ -75,18 +71,14 @@ public class CodecBenchmark
         chainHash = 42;
     }
 
-    /**
-     * @return length of a new order.
-     */
+    /** Encodes a NewOrder. */
     @Benchmark
     public int encodeNewOrder()
     {
         return writeNewOrder(scratchBuffer, ++sequence);
     }
 
-    /**
-     * @return a digest of all fields of a new order.
-     */
+    /** Decodes every field of a NewOrder. */
     @Benchmark
     public long decodeNewOrder()
     {
@@ -100,18 +92,14 @@ public class CodecBenchmark
             clientOrderIdRead[0];
     }
 
-    /**
-     * @return length of a trade event.
-     */
+    /** Encodes a Trade event. */
     @Benchmark
     public int encodeTrade()
     {
         return writeTrade(scratchBuffer, ++sequence);
     }
 
-    /**
-     * @return a digest of what a sink reads of a trade event.
-     */
+    /** Decodes the fields of a Trade event that a sink reads. */
     @Benchmark
     public long decodeTrade()
     {
@@ -127,27 +115,21 @@ public class CodecBenchmark
             tradeDecoder.chainHash();
     }
 
-    /**
-     * @return chain hash after an event of a deposit's length.
-     */
+    /** Chain-hashes an event with the length of BalanceChanged. */
     @Benchmark
     public long chainBalanceChanged()
     {
         return chainHash = EventChain.next(chainHash, tradeBuffer, 0, balanceChangedLength);
     }
 
-    /**
-     * @return chain hash after an event of an accepted order's length.
-     */
+    /** Chain-hashes an event with the length of OrderAccepted. */
     @Benchmark
     public long chainOrderAccepted()
     {
         return chainHash = EventChain.next(chainHash, tradeBuffer, 0, orderAcceptedLength);
     }
 
-    /**
-     * @return chain hash after an event of a trade's length.
-     */
+    /** Chain-hashes a Trade event. */
     @Benchmark
     public long chainTrade()
     {

@@ -19,8 +19,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The whole core, one command after the other: balances, books, fees, idempotency tables, events into nothing. A
- * thousand accounts, a book with 500 levels on each side. The figure is per command, two an invocation.
+ * Measures the whole state machine per command: balances, books, fees and idempotency tables, with events discarded. It
+ * has a thousand accounts and a book with 500 levels per side. Each invocation applies two commands.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -48,9 +48,7 @@ public class ExchangeStateMachineBenchmark
     private long sequence;
     private long expectedTrades;
 
-    /**
-     * A book to trade in.
-     */
+    /** Fills both sides of the book. */
     @Setup
     public void setUp()
     {
@@ -62,10 +60,8 @@ public class ExchangeStateMachineBenchmark
     }
 
     /**
-     * One account sells inside the spread, the next buys it: accepted, accepted, filled, both sides settled. Every
-     * account is now the one, now the other.
-     *
-     * @return fills so far.
+     * One account sells inside the spread and the next buys, which yields one settled trade. Accounts rotate through
+     * both roles.
      */
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
@@ -77,11 +73,7 @@ public class ExchangeStateMachineBenchmark
         return events.tradeCount;
     }
 
-    /**
-     * An order rests somewhere in the book and is cancelled by its client order id.
-     *
-     * @return cancelled so far.
-     */
+    /** Places an order that rests in the book, and cancels it by client order id. */
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
     public long placeAndCancel()
@@ -91,9 +83,7 @@ public class ExchangeStateMachineBenchmark
         return events.closedCount;
     }
 
-    /**
-     * A benchmark of refusals would look fast.
-     */
+    /** Fails if a command was rejected or a trade is missing, because rejects would look deceptively fast. */
     @TearDown(Level.Iteration)
     public void checkWork()
     {

@@ -17,8 +17,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Balances alone. With a thousand accounts they fit the cache, with a million they are memory latency; accounts are
- * visited in no order that could be foreseen.
+ * Measures balance operations alone, on accounts in pseudo-random order. A thousand accounts fit the CPU cache; with a
+ * million, memory latency dominates.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -34,10 +34,10 @@ public class UBSCoreBenchmark
     private static final long BASE_AMOUNT = 1_000;
     private static final long QUOTE_AMOUNT = 50_000;
     private static final long REVENUE_ACCOUNT_ID = 1;
-    /** Odd and near the golden ratio of 2^64: consecutive steps land far from each other. */
+    /** The Fibonacci hashing multiplier, 2^64 divided by the golden ratio. It scatters consecutive steps. */
     private static final long SCATTER = 0x9E37_79B9_7F4A_7C15L;
 
-    /** Accounts with both balances. */
+    /** The number of accounts. Each has a base and a quote balance. */
     @Param({"1000", "1000000"})
     public int accounts;
 
@@ -49,9 +49,7 @@ public class UBSCoreBenchmark
     private int revenueQuote;
     private long step;
 
-    /**
-     * Open and fund all balances.
-     */
+    /** Opens and funds all balances. */
     @Setup
     public void setUp()
     {
@@ -75,11 +73,7 @@ public class UBSCoreBenchmark
         return handle;
     }
 
-    /**
-     * What an order that rests and is cancelled does to its owner's balance.
-     *
-     * @return version of the balance.
-     */
+    /** The balance operations of an order that rests and is then cancelled. */
     @Benchmark
     public long holdAndRelease()
     {
@@ -90,10 +84,8 @@ public class UBSCoreBenchmark
     }
 
     /**
-     * What two orders that meet do: two holds and the six legs of a fill; then the same the other way round, so that
-     * the funds last for ever. Two fills an invocation, so halve the figure for one.
-     *
-     * @return version of a balance.
+     * The balance operations of a trade (two holds and six legs), then of the reverse trade, so that funds never run
+     * out. Halve the result for one trade.
      */
     @Benchmark
     public long holdAndSettleThereAndBack()
@@ -113,7 +105,7 @@ public class UBSCoreBenchmark
         ubs.settleCredit(baseHandles[buyer], BASE_AMOUNT, leg);
         ubs.settleDebit(baseHandles[seller], BASE_AMOUNT, 0, leg);
         ubs.settleCredit(quoteHandles[seller], QUOTE_AMOUNT, leg);
-        // Fees of nothing cost what fees cost.
+        // A zero fee costs as much to book as any other.
         ubs.settleCredit(revenueBase, 0, leg);
         ubs.settleCredit(revenueQuote, 0, leg);
     }

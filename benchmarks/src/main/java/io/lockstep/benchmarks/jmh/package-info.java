@@ -1,4 +1,2 @@
-/**
- * Micro-benchmarks of the codecs and the core, without a cluster around them. Run as README.md of this module says.
- */
+/** JMH benchmarks of the codecs and the core, without a cluster. This module's README.md explains how to run them. */
 package io.lockstep.benchmarks.jmh;

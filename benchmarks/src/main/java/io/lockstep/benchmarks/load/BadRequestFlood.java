@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
-/** Sends one bad request without a key again as soon as it is answered, each time over a new connection. */
+/**
+ * Floods the gateway with one malformed, unauthenticated request, in a closed loop and over a new connection each time.
+ */
 final class BadRequestFlood implements Callable<Long>
 {
     private static final int TIMEOUT_MS = 10_000;
@@ -29,7 +31,7 @@ final class BadRequestFlood implements Callable<Long>
         this.isRunning = isRunning;
     }
 
-    /** A WebSocket handshake with a broken escape and a long body. */
+    /** A WebSocket handshake with an invalid percent escape and a long body. */
     static BadRequestFlood handshakes(final URI url, final BooleanSupplier isRunning)
     {
         return new BadRequestFlood(
@@ -37,7 +39,7 @@ final class BadRequestFlood implements Callable<Long>
             "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n", "x".repeat(BODY_BYTES), -1100, isRunning);
     }
 
-    /** An exchangeInfo that lists one symbol thousands of times. */
+    /** An exchangeInfo request that lists one symbol thousands of times. */
     static BadRequestFlood symbolLists(final URI url, final BooleanSupplier isRunning)
     {
         final String symbol = '"' + LoadInstrument.HTTP_SYMBOL + '"';
@@ -47,7 +49,7 @@ final class BadRequestFlood implements Callable<Long>
             "symbols=[" + (symbol + ',').repeat(BODY_BYTES / (symbol.length() + 1)) + symbol + ']', -1151, isRunning);
     }
 
-    /** Returns how many were answered. Any answer but the documented reject is a failure. */
+    /** Returns the number of responses. Any response but the documented reject is a failure. */
     @Override
     public Long call() throws IOException
     {
@@ -56,7 +58,7 @@ final class BadRequestFlood implements Callable<Long>
         {
             try (Socket socket = new Socket())
             {
-                // A reset leaves no TIME_WAIT, which would use up the machine's ports.
+                // Close with a reset. Sockets in TIME_WAIT would exhaust the ephemeral ports.
                 socket.setSoLinger(true, 0);
                 socket.setSoTimeout(TIMEOUT_MS);
                 socket.connect(gateway, TIMEOUT_MS);

@@ -28,8 +28,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A Netty server that gives everybody the same bytes: the most that a gateway made with Netty can reach. Main of a
- * process of its own, which tells its port and ends with its standard input.
+ * A Netty server that returns a fixed response: the throughput baseline for the gateway. It runs as a separate process,
+ * prints its port, and exits when its standard input closes.
  */
 final class BareServer
 {
@@ -39,13 +39,10 @@ final class BareServer
     {
     }
 
-    /**
-     * @param args file with the answer's body, and the number of event loops.
-     * @throws IOException when the file cannot be read, or standard input breaks.
-     */
+    /** The arguments are a file with the response body, and the number of event loops. */
     public static void main(final String[] args) throws IOException
     {
-        // First, so that standard output has the port alone.
+        // Call this first: it redirects Netty's log, so that standard output has only the port.
         final EventLoopGroup group = WebSocketClients.threads(Integer.parseInt(args[1]));
         final ByteBuf body = Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(Files.readAllBytes(Path.of(args[0]))));
         final Channel server = new ServerBootstrap().group(group).channel(NioServerSocketChannel.class)

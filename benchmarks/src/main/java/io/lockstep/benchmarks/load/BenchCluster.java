@@ -19,15 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Three node processes on this machine, in a folder and on ports of their own. Closing ends them and deletes the
- * folder. So does the end of this program, as after Ctrl-C.
+ * Three node processes on this machine, with a temporary directory and free ports. Closing it, or JVM shutdown, kills
+ * the nodes and deletes the directory.
  */
 final class BenchCluster implements AutoCloseable
 {
-    /** What the nodes run. */
+    /** The clustered service that the nodes run. */
     enum Kind
     {
-        /** The exchange. */
         EXCHANGE,
         /** {@link EchoService}. */
         ECHO
@@ -47,13 +46,7 @@ final class BenchCluster implements AutoCloseable
     private final Thread endAtExit = new Thread(this::end, "end-nodes");
     private boolean hasEnded;
 
-    /**
-     * Start the nodes.
-     *
-     * @param kind     of service.
-     * @param settings of the nodes, in the syntax of their configuration.
-     * @throws IOException when a file or a process cannot be made.
-     */
+    /** Starts the nodes. {@code settings} holds extra lines for each node's configuration file. */
     BenchCluster(final Kind kind, final String settings) throws IOException
     {
         dir = Files.createTempDirectory("lockstep-bench-");
@@ -128,7 +121,6 @@ final class BenchCluster implements AutoCloseable
         return nodes().stream().map((id) -> HOST + ':' + port(id)).collect(Collectors.joining(","));
     }
 
-    /** Where clients send to. */
     String ingressEndpoints()
     {
         return nodes().stream().map((id) -> id + "=" + HOST + ':' + (port(id) + 2)).collect(Collectors.joining(","));
@@ -144,19 +136,19 @@ final class BenchCluster implements AutoCloseable
         return basePort + PORTS_PER_NODE * nodeId;
     }
 
-    /** Key of a client that may do everything. */
+    /** The key file of a principal with all client roles. */
     Path keyFile()
     {
         return dir.resolve("bench.key");
     }
 
-    /** What the threads of all nodes have taken so far. */
+    /** Samples the CPU time of every thread of all nodes. */
     ThreadTimes threadTimes()
     {
         return new ThreadTimes(processes.stream().map((node) -> Path.of("/proc", Long.toString(node.pid()))).toList());
     }
 
-    /** Folder for a client's media driver. */
+    /** The directory for a client's media driver. */
     Path clientDriver()
     {
         return shared.resolve("client");
@@ -201,7 +193,7 @@ final class BenchCluster implements AutoCloseable
         }
         catch (final IllegalStateException ex)
         {
-            // This program is ending already, and the hook finds nothing left to do.
+            // The JVM is already shutting down, and the hook has nothing left to do.
             return;
         }
     }

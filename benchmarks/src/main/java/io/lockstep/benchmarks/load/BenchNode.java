@@ -9,8 +9,8 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 
 /**
- * One node of a cluster that is measured: an exchange, or an echo in its place. Ends with its standard input, so that
- * it never outlives whoever started it.
+ * The main class of a benchmark node, which runs the exchange or {@link EchoService}. It exits when its standard input
+ * closes, so it never outlives its parent.
  */
 final class BenchNode
 {
@@ -18,10 +18,7 @@ final class BenchNode
     {
     }
 
-    /**
-     * @param args configuration file of the node, and a {@link BenchCluster.Kind}.
-     * @throws IOException when standard input breaks.
-     */
+    /** The arguments are the node's configuration file and a {@link BenchCluster.Kind}. */
     public static void main(final String[] args) throws IOException
     {
         final boolean isEcho = BenchCluster.Kind.ECHO == BenchCluster.Kind.valueOf(args[1]);

@@ -5,11 +5,11 @@ import org.HdrHistogram.Histogram;
 /**
  * One measurement of a cluster.
  *
- * @param latencies     from when an order was due to its first report, in nanoseconds.
- * @param ratePerSecond orders that were answered.
- * @param lost          orders without an answer, or refused.
- * @param resends       orders that were sent again.
- * @param busiestNs     processor time for each order of the node's thread that had most.
+ * @param latencies from an order's scheduled time to its first report, in nanoseconds.
+ * @param ratePerSecond of answered orders.
+ * @param lost orders that were rejected or never answered.
+ * @param resends orders that were sent again.
+ * @param busiestNs CPU time per order of the busiest node thread.
  */
 record BenchResult(Histogram latencies, double ratePerSecond, long lost, long resends, double busiestNs)
 {

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Looks at the bridge's status page every few milliseconds, on a thread of its own, and tells the tracker of a run
- * what the database holds. What it sees last may be read by any thread.
+ * Polls the bridge's status page on its own thread, and passes the sinks' positions to the run's latency tracker. Any
+ * thread may read the latest sample.
  */
 final class BridgeProbe implements AutoCloseable
 {
@@ -23,11 +23,7 @@ final class BridgeProbe implements AutoCloseable
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
-    /**
-     * @param bridge  what the bridge said.
-     * @param atNs    when its answer was here.
-     * @param askedNs when it was asked.
-     */
+    /** One sample of the status page, with the times of the response ({@code atNs}) and of the request. */
     record Sight(BridgeStatus bridge, long atNs, long askedNs)
     {
     }
@@ -45,10 +41,8 @@ final class BridgeProbe implements AutoCloseable
     private volatile boolean isClosed;
 
     /**
-     * @param url        of the bridge, scheme, host and port.
-     * @param intervalNs between looks.
-     * @param clock      of the run.
-     * @throws IOException when no selector can be opened.
+     * @param url base URL of the bridge's status server.
+     * @param intervalNs between polls.
      */
     BridgeProbe(final URI url, final long intervalNs, final NanoClock clock) throws IOException
     {
@@ -62,10 +56,9 @@ final class BridgeProbe implements AutoCloseable
     }
 
     /**
-     * Begin, and wait for a first look.
+     * Starts polling, and waits for the first sample.
      *
-     * @param timeoutNs to wait.
-     * @throws IOException when the bridge does not answer.
+     * @throws IOException if the bridge does not respond in time.
      */
     void start(final long timeoutNs) throws IOException
     {
@@ -81,29 +74,24 @@ final class BridgeProbe implements AutoCloseable
         }
     }
 
-    /**
-     * @param rowTracker to tell of progress from now on; null for none.
-     */
+    /** Sets the tracker that receives further samples; null for none. */
     void tracker(final SettlementAges rowTracker)
     {
         tracker = rowTracker;
     }
 
-    /**
-     * @return the last look.
-     */
+    /** The latest sample. */
     Sight sight()
     {
         return sight;
     }
 
     /**
-     * Wait until every sink of the bridge holds an event.
+     * Waits until both sinks hold an event.
      *
-     * @param eventSeq  of the event, or {@link FlightListener#NO_EVENT_SEQ} for the last that the bridge had received
-     *                  when it was asked first.
-     * @param timeoutNs to wait.
-     * @return when it was so, nanoseconds of the clock; or -1 when it never was.
+     * @param eventSeq of the event, or {@link FlightListener#NO_EVENT_SEQ} for the last event that the bridge has
+     *     received at the next poll.
+     * @return the clock's time at which they held it, or -1 on timeout.
      */
     long awaitCaughtUp(final long eventSeq, final long timeoutNs)
     {
@@ -126,8 +114,7 @@ final class BridgeProbe implements AutoCloseable
     }
 
     /**
-     * @param percentile of the times between two looks at the bridge.
-     * @return nanoseconds: the resolution of row times as it really was.
+     * Returns a percentile of the actual polling interval in nanoseconds, which is the resolution of the row latencies.
      */
     long intervalAtPercentile(final double percentile)
     {
@@ -148,7 +135,7 @@ final class BridgeProbe implements AutoCloseable
                 LockSupport.parkNanos(Math.min(dueNs - nowNs, intervalNs));
                 continue;
             }
-            // From now: looks that were missed are not made up for.
+            // Schedule from now: missed polls are not made up.
             dueNs = nowNs + intervalNs;
             try
             {
@@ -196,7 +183,7 @@ final class BridgeProbe implements AutoCloseable
         sight = new Sight(bridge, atNs, askedNs);
     }
 
-    /** Stop looking, and wait until it has stopped, so that what it recorded may be read. */
+    /** Stops polling and joins the thread, so that its results can be read safely. */
     @Override
     public void close()
     {

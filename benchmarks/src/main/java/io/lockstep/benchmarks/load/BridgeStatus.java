@@ -7,22 +7,18 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 
 /**
- * How far the settlement bridge is. Immutable.
+ * The settlement bridge's positions, from its status page. Immutable.
  *
- * @param tailEventSeq  last event it has received.
+ * @param tailEventSeq last event that the bridge has received.
  * @param kafkaEventSeq last event that Kafka holds.
- * @param cqlEventSeq   last event whose rows, and all rows before, the database has acknowledged.
- * @param tradesEventSeq the same for settled_trades and balances alone.
+ * @param cqlEventSeq event up to which the CQL store has acknowledged all rows.
+ * @param tradesEventSeq likewise, but for settled_trades and balances only.
  */
 record BridgeStatus(long tailEventSeq, long kafkaEventSeq, long cqlEventSeq, long tradesEventSeq)
 {
     private static final JsonFactory JSON = new JsonFactory();
 
-    /**
-     * @param json of the bridge's status page.
-     * @return what it says.
-     * @throws IOException when it is not that page.
-     */
+    /** Parses the bridge's status page, and throws if a position is missing. */
     static BridgeStatus parse(final byte[] json) throws IOException
     {
         long tail = -1;
@@ -64,10 +60,7 @@ record BridgeStatus(long tailEventSeq, long kafkaEventSeq, long cqlEventSeq, lon
         return new BridgeStatus(tail, kafka, cql, Math.max(trades, cql));
     }
 
-    /**
-     * @param eventSeq of an event.
-     * @return whether every sink holds it.
-     */
+    /** Returns true if both sinks hold this event. */
     boolean covers(final long eventSeq)
     {
         return kafkaEventSeq >= eventSeq && cqlEventSeq >= eventSeq;

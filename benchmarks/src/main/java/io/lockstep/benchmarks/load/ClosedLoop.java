@@ -7,8 +7,8 @@ import org.agrona.concurrent.NanoClock;
 import java.util.ArrayDeque;
 
 /**
- * Keeps a number of orders in flight: the next one leaves when one is answered. It shows the latency of a lone order,
- * and how many the exchange can answer. Single-threaded; one instance, one run.
+ * A closed-loop run: keeps a fixed number of orders in flight, and sends the next when one is answered. It measures the
+ * latency of a single order, or peak throughput. Single-threaded; use one instance per run.
  */
 final class ClosedLoop implements FlightListener
 {
@@ -25,11 +25,8 @@ final class ClosedLoop implements FlightListener
     private long lost;
 
     /**
-     * @param limit     orders in flight.
-     * @param accounts  that trade.
-     * @param transport to the exchange.
-     * @param clock     that all times are in.
-     * @param idle      between polls.
+     * @param limit number of orders in flight.
+     * @param accounts number of accounts that trade.
      */
     ClosedLoop(
         final int limit,
@@ -46,12 +43,10 @@ final class ClosedLoop implements FlightListener
     }
 
     /**
-     * Run, and wait for the last answers.
+     * Sends orders for {@code durationNs}, then waits for the last responses.
      *
-     * @param runId           prefix of the client order ids.
-     * @param durationNs      in which orders are sent.
-     * @param answerTimeoutNs after which what is missing counts as lost.
-     * @return what it came to.
+     * @param runId prefix of the client order ids.
+     * @param answerTimeoutNs after which unanswered orders count as lost.
      */
     BenchResult run(final String runId, final long durationNs, final long answerTimeoutNs)
     {
@@ -81,7 +76,7 @@ final class ClosedLoop implements FlightListener
         mix.next(sequence, flight);
         if (!transport.send(flight))
         {
-            // The mix has moved on, so the same order is tried until it is taken.
+            // The order mix has already advanced, so this order must be retried until the transport accepts it.
             do
             {
                 idle.idle(transport.poll());
@@ -106,7 +101,7 @@ final class ClosedLoop implements FlightListener
     @Override
     public void onTrade(final Flight flight)
     {
-        // The first report counts.
+        // Only the first report is timed.
     }
 
     @Override

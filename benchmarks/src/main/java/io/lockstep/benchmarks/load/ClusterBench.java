@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Measures three nodes of the exchange beside three nodes that only echo, in turns, with the same client and the same
- * settings. The ratio is what the exchange adds to Aeron Cluster.
+ * Benchmarks three exchange nodes against three nodes that only echo, in interleaved rounds with the same client and
+ * settings. The ratio is the exchange's overhead on top of Aeron Cluster.
  */
 @Command(
     name = "bench cluster",
@@ -36,7 +36,7 @@ import java.util.function.ToDoubleFunction;
         "They take turns on this machine, without gateway and stores, in a folder and on ports of their own."})
 public final class ClusterBench implements Callable<Integer>
 {
-    /** A line of the table. */
+    /** A load level: closed loop with {@code inFlight} orders, or open loop at {@code ratePerSecond}. */
     private enum Load
     {
         ONE("one order in flight", 1, 0),
@@ -101,11 +101,7 @@ public final class ClusterBench implements Callable<Integer>
     {
     }
 
-    /**
-     * Measure.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.exit(new CommandLine(new ClusterBench()).execute(args));
@@ -165,7 +161,7 @@ public final class ClusterBench implements Callable<Integer>
         }
     }
 
-    /** What the warm-up wrote would otherwise go to the disk while the first measurements run. */
+    /** Flushes the warm-up's dirty pages, whose write-back would disturb the first measurements. */
     private static void flushFiles(final OrderTransport transport) throws IOException
     {
         final Process sync = new ProcessBuilder("sync").redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -255,7 +251,8 @@ public final class ClusterBench implements Callable<Integer>
                 row(load, "orders/s", BenchResult::ratePerSecond);
             }
         }
-        // With a core for each thread, this one sets the highest rate. Threads that never sleep are all as busy.
+        // With a core per thread, the busiest thread limits throughput. The figure is meaningless when threads spin or
+        // yield.
         if (isSleeping())
         {
             row(Load.MOST, "busiest thread, ns an order", BenchResult::busiestNs);

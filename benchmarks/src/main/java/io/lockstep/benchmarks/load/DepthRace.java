@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks the gateway for a market's depth as often as it answers, and in turns a bare server that gives the same bytes.
- * One thread with keep-alive connections, one request out on each, asks both in the same way. Single-threaded.
+ * Compares the gateway's throughput on {@code GET depth} with that of a bare Netty server that returns the same bytes.
+ * Both get the same client: keep-alive connections with one request in flight on each. Single-threaded.
  */
 final class DepthRace implements AutoCloseable
 {
@@ -34,12 +34,10 @@ final class DepthRace implements AutoCloseable
     private final Path body;
 
     /**
-     * Starts the bare server.
+     * Fetches one depth response from the gateway, and starts the bare server with it.
      *
-     * @param url         of the gateway.
-     * @param connections to each.
-     * @param eventLoops  of the bare server.
-     * @throws IOException when a server does not answer.
+     * @param connections to each server.
+     * @param eventLoops of the bare server.
      */
     DepthRace(final URI url, final int connections, final int eventLoops) throws IOException
     {
@@ -93,27 +91,19 @@ final class DepthRace implements AutoCloseable
         }
     }
 
-    /**
-     * @param durationNs to ask for.
-     * @return answers of the gateway in a second.
-     * @throws IOException when it does not answer as it should.
-     */
+    /** Returns the gateway's responses per second. */
     double gateway(final long durationNs) throws IOException
     {
         return measure(gateway, durationNs);
     }
 
-    /**
-     * @param durationNs to ask for.
-     * @return answers of the bare server in a second.
-     * @throws IOException when it does not answer as it should.
-     */
+    /** Returns the bare server's responses per second. */
     double bare(final long durationNs) throws IOException
     {
         return measure(bare, durationNs);
     }
 
-    /** Length of the answer that both give. */
+    /** The length of the response body that both servers return. */
     long bodyBytes() throws IOException
     {
         return Files.size(body);

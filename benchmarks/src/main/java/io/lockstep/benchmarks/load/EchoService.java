@@ -19,10 +19,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What is left of an exchange without an exchange: accepts everything, remembers nothing. Its messages are as long and
- * as many as the real ones, so that a cluster with it shows what Aeron Cluster alone takes.
+ * A stateless clustered service that accepts every command. Its replies match the exchange's in size and number, so a
+ * cluster that runs it shows the cost of Aeron Cluster alone.
  * <p>
- * Of two orders the exchange trades the second with the first. The session has placed both, so it gets four reports.
+ * In the benchmark every second order trades with the one before. One session places both, so each pair gets four
+ * execution reports.
  */
 final class EchoService implements ClusteredService
 {

@@ -2,36 +2,30 @@ package io.lockstep.benchmarks.load;
 
 import io.lockstep.sbe.common.Side;
 
-/**
- * One command from the time that it is due until it is answered. Pooled by the run; plain fields, since only the run's
- * thread touches it.
- */
+/** One command of the load, from its scheduled time until its response. Pooled, and confined to the run's thread. */
 final class Flight
 {
-    /** Index of the order in the run; a cancel has its order's. */
+    /** Index of the order in the run. A cancel has the index of its order. */
     long sequence;
-    /** When it is due. */
+    /** The scheduled send time, from which latency is measured. */
     long intendedNs;
-    /** What it does. */
     OrderKind kind;
-    /** Whose it is, from 0. */
+    /** Offset from the first account id. */
     int accountIndex;
-    /** Bought or sold. */
     Side side;
     /** Price mantissa. */
     long price;
-    /** After the warm-up? */
+    /** False during the warm-up. */
     boolean isMeasured;
-    /** Did the exchange say that it has it? */
+    /** True once the exchange has acknowledged the command. */
     boolean isAccepted;
-    /** Did it trade? */
     boolean isTraded;
-    /** Of an order that rests: its cancel, until the order is answered; else null. */
+    /** For a resting order: its scheduled cancel, until the order is answered. Otherwise null. */
     Flight cancel;
-    /** Of a cancel: is its order not answered yet? */
+    /** For a cancel: true while its order is unanswered. */
     boolean isHeld;
-    /** Of a cancel: was it due before its order was answered? */
+    /** For a cancel: true if it fell due before its order was answered. */
     boolean isOverdue;
-    /** Of a cancel: was its order not accepted, so that there is nothing to cancel? */
+    /** For a cancel: true if its order was not accepted, so that the cancel is skipped. */
     boolean isPointless;
 }

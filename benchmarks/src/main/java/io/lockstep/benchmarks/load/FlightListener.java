@@ -1,48 +1,31 @@
 package io.lockstep.benchmarks.load;
 
 /**
- * What becomes of the commands that a transport was given. Called on the run's thread, in {@link OrderTransport#poll}.
+ * Receives the outcomes of the commands sent through a transport. Called on the run's thread, from {@link
+ * OrderTransport#poll}.
  */
 interface FlightListener
 {
-    /** No event sequence is known. */
+    /** The response carries no event sequence number. */
     long NO_EVENT_SEQ = -1;
 
-    /**
-     * The exchange has it: the order exists, or was cancelled.
-     *
-     * @param flight that was accepted.
-     */
+    /** The exchange has accepted the order or the cancel. */
     void onAccepted(Flight flight);
 
-    /**
-     * The answer tells of a fill.
-     *
-     * @param flight that traded.
-     */
+    /** The response reports a fill. */
     void onTrade(Flight flight);
 
     /**
-     * The answer is complete; the transport forgets the command.
+     * The response is complete, and the transport releases the command.
      *
-     * @param flight     that was answered.
-     * @param eventSeq   of the last event it caused, or {@link #NO_EVENT_SEQ}.
-     * @param rejectCode why it was refused, or null.
+     * @param eventSeq of the command's last event, or {@link #NO_EVENT_SEQ}.
+     * @param rejectCode null unless the command was rejected.
      */
     void onAnswered(Flight flight, long eventSeq, String rejectCode);
 
-    /**
-     * No answer came in time, or one that says nothing; the transport forgets the command.
-     *
-     * @param flight whose outcome is unknown.
-     */
+    /** The command timed out or its outcome was reported as unknown. The transport releases it. */
     void onUnknown(Flight flight);
 
-    /**
-     * It could not be handled by protocol; the transport forgets the command.
-     *
-     * @param flight  that failed.
-     * @param message what happened.
-     */
+    /** A connection or protocol error ended the command. The transport releases it. */
     void onError(Flight flight, String message);
 }

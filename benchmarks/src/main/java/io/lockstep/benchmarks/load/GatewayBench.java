@@ -19,9 +19,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures what the gateway adds: its depth beside a bare server with the same answer, orders over HTTP and WebSocket
- * beside SBE, and trades told to many readers, in turns. At the end the balances that the gateway tells must be the
- * exchange's own.
+ * Benchmarks the gateway in interleaved rounds: depth requests against a bare Netty server, orders over HTTP and
+ * WebSocket against SBE, and trade fan-out to many subscribers. At the end, the gateway's balances must equal the
+ * cluster's.
  */
 @Command(
     name = "bench gateway",
@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
         "2:an option is wrong"})
 public final class GatewayBench implements Callable<Integer>
 {
-    /** Of options that other loads have as well; here all is done in a few minutes, on two cores. */
+    /** Overrides the load client's defaults, so that the benchmark ends within a few minutes on two cores. */
     private static final Map<String, String> DEFAULTS = Map.of(
         "--rate", "250", "--duration", "5", "--warm-up", "3", "--readers", "1000");
     private static final double MILLI_NS = 1_000_000;
@@ -69,17 +69,13 @@ public final class GatewayBench implements Callable<Integer>
     {
     }
 
-    /**
-     * Measure.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.exit(run(new GatewayBench(), DEFAULTS, args));
     }
 
-    /** Run a bench with its own defaults for the options of the load client, and return the exit code. */
+    /** Runs a benchmark with its own defaults for the load client's options, and returns the exit code. */
     static int run(final Callable<Integer> bench, final Map<String, String> defaults, final String[] args)
     {
         return new CommandLine(bench)
@@ -97,7 +93,7 @@ public final class GatewayBench implements Callable<Integer>
     @Override
     public Integer call() throws IOException
     {
-        // The accounts' keys are needed for two ways of three.
+        // Validate as for HTTP: two of the three transports need API keys.
         options.transport = LoadOptions.Transport.http;
         options.validate(spec.commandLine());
         final int readers = options.readers;

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Writes histograms as an HdrHistogram log, one tagged line each, values in nanoseconds; its own tools merge and plot
- * such files.
+ * Writes histograms as an HdrHistogram log with one tagged line each, in nanoseconds. HdrHistogram's tools can merge
+ * and plot such files.
  */
 final class HistogramFile
 {
@@ -21,12 +21,8 @@ final class HistogramFile
     }
 
     /**
-     * @param file       to write, anew.
-     * @param comment    first line.
-     * @param startMs    of the run, since the epoch.
-     * @param endMs      of the run, since the epoch.
-     * @param histograms by tag.
-     * @throws IOException when it cannot be written.
+     * Overwrites the file. The run's start and end are in milliseconds since the epoch, and the map's keys become the
+     * tags.
      */
     static void write(
         final Path file,

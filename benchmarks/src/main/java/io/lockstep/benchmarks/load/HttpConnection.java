@@ -13,9 +13,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
-/**
- * One keep-alive connection with at most one request out. Never blocks but for connecting. Single-threaded.
- */
+/** One keep-alive HTTP connection with at most one request in flight. Only connecting blocks. Single-threaded. */
 final class HttpConnection implements AutoCloseable
 {
     private final InetSocketAddress address;
@@ -30,11 +28,9 @@ final class HttpConnection implements AutoCloseable
     private long answeredNs;
 
     /**
-     * @param address            of the server.
-     * @param acknowledgesAtOnce for a server that writes head and body apart and would wait 40 ms between them for a
-     *                           delayed acknowledgement. Costs a system call a poll; Linux only.
-     * @param selector           that is to show when a response comes, so that a caller with many connections needs one
-     *                           system call to learn which; null for none.
+     * @param acknowledgesAtOnce true to set TCP_QUICKACK, for a server that writes headers and body separately and
+     *     would stall 40 ms on a delayed ACK. It costs a system call per poll, and works only on Linux.
+     * @param selector to register with, so that one system call polls many connections; null for none.
      */
     HttpConnection(final InetSocketAddress address, final boolean acknowledgesAtOnce, final Selector selector)
     {
@@ -44,10 +40,9 @@ final class HttpConnection implements AutoCloseable
     }
 
     /**
-     * Send a request; the connection is opened when it is not.
+     * Queues a complete request, and connects first if necessary.
      *
-     * @param request complete, head and body.
-     * @throws IOException when the server cannot be reached; then nothing was sent.
+     * @throws IOException if the server cannot be reached; nothing was sent in that case.
      */
     void send(final byte[] request) throws IOException
     {
@@ -66,16 +61,16 @@ final class HttpConnection implements AutoCloseable
         response.reset();
         out = ByteBuffer.wrap(request);
         isWaiting = true;
-        // What does not go out now, and what goes wrong, is poll's: then something may have been sent.
+        // poll() does the writing, so only an error from poll() leaves the outcome unknown.
     }
 
-    /** The server may close it just when it gets the request, which would be lost. */
+    /** Returns true after the keep-alive timeout, when the server's close could race with a new request. */
     private boolean isOld()
     {
         return System.nanoTime() - answeredNs >= TimeUnit.SECONDS.toNanos(response.keepAliveSeconds());
     }
 
-    /** A server closes what is idle for long; a request must not be lost to that. */
+    /** Detects that the server has closed an idle connection, before a request is lost on it. */
     private boolean isClosedByServer()
     {
         try
@@ -109,25 +104,23 @@ final class HttpConnection implements AutoCloseable
         channel = opened;
     }
 
-    /** The selector saw that something has come. */
+    /** Call when the selector reports the channel as readable. */
     void onReadable()
     {
         isReadable = true;
     }
 
-    /**
-     * @return whether {@link #poll} would do anything.
-     */
+    /** Returns true if {@link #poll} has work to do. */
     boolean isReady()
     {
         return isWaiting && (isReadable || null == selector || out.hasRemaining());
     }
 
     /**
-     * Write what is left of the request, read what has come of the response.
+     * Writes the rest of the request, and reads the available bytes of the response.
      *
-     * @return whether the response is complete, for {@link #response()}.
-     * @throws IOException when the connection broke; it is closed, what was sent may have arrived.
+     * @return true if {@link #response()} is complete.
+     * @throws IOException if the connection broke. It is then closed, and the request may have arrived.
      */
     boolean poll() throws IOException
     {
@@ -164,7 +157,7 @@ final class HttpConnection implements AutoCloseable
         }
         if (0 == count || !response.accept(in.flip()))
         {
-            // What did not fit is there still, and the selector tells again.
+            // Bytes that did not fit stay in the socket, and the selector reports them again.
             return false;
         }
         isWaiting = false;
@@ -176,9 +169,7 @@ final class HttpConnection implements AutoCloseable
         return true;
     }
 
-    /**
-     * @return the last complete response, until the next request.
-     */
+    /** The last complete response; valid until the next request. */
     HttpResponseReader response()
     {
         return response;

@@ -7,16 +7,15 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 
 /**
- * What the gateway said to an order or a cancel. Immutable.
+ * The gateway's response to an order or a cancel. Immutable.
  *
- * @param isAccepted whether the exchange has it.
- * @param fills      of the order, in this answer.
- * @param code       of the dialect; 0 when accepted.
- * @param reject     the exchange's own reject code, or null.
+ * @param fills number of fills in this response.
+ * @param code Binance error code; 0 if accepted.
+ * @param reject the exchange's reject code, or null.
  */
 record HttpReply(boolean isAccepted, int fills, int code, String reject)
 {
-    /** The dialect's code for a command that was sent and not confirmed. */
+    /** Binance's error code for a command that was sent but not confirmed. */
     private static final int OUTCOME_UNKNOWN = -1007;
     private static final int CLIENT_ERRORS = 400;
     private static final int SERVER_ERRORS = 500;
@@ -24,10 +23,9 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
     private static final JsonFactory JSON = new JsonFactory();
 
     /**
-     * @param status of the response.
-     * @param body   of the response, JSON.
-     * @return what it says.
-     * @throws IOException when it is neither an order nor an error of the dialect.
+     * Parses a JSON response.
+     *
+     * @throws IOException if it is neither an order nor a Binance error.
      */
     static HttpReply parse(final int status, final byte[] body) throws IOException
     {
@@ -77,33 +75,21 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
         throw new IOException("neither an order nor an error: status " + status);
     }
 
-    /**
-     * @return whether the outcome is unknown: neither refused nor accepted.
-     */
     boolean isUnknown()
     {
         return OUTCOME_UNKNOWN == code;
     }
 
     /**
-     * A refusal that a client can act on has a code of the exchange or is an error of the client; the rest are errors
-     * of the gateway.
-     *
-     * @param status of the response.
-     * @return whether the command was refused.
+     * Returns true for a reject: an error with an exchange reject code or a 4xx status. Other errors are gateway
+     * failures.
      */
     boolean isRefused(final int status)
     {
         return !isAccepted && !isUnknown() && (null != reject || status < SERVER_ERRORS);
     }
 
-    /**
-     * Tell a run what became of its command.
-     *
-     * @param status   of the response.
-     * @param flight   that was answered.
-     * @param listener to tell.
-     */
+    /** Reports this outcome to the listener. */
     void tell(final int status, final Flight flight, final FlightListener listener)
     {
         if (isAccepted)
@@ -129,9 +115,7 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
         }
     }
 
-    /**
-     * @return the exchange's reject code, else the dialect's.
-     */
+    /** Returns the exchange's reject code, or else the Binance error code prefixed with "HTTP_". */
     String rejectCode()
     {
         return null == reject ? "HTTP_" + code : reject;

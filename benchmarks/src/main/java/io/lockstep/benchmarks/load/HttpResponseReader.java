@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Puts one HTTP/1.1 response with a Content-Length together from the pieces that it comes in; what this program's own
- * servers send, and no more. Reused for the next response. Single-threaded.
+ * Incrementally parses one HTTP/1.1 response with a Content-Length. It supports only the responses of Lockstep's own
+ * servers. Reusable; single-threaded.
  */
 final class HttpResponseReader
 {
@@ -26,7 +26,6 @@ final class HttpResponseReader
     private boolean isClosing;
     private int keepAliveSeconds;
 
-    /** Forget the last response. */
     void reset()
     {
         length = 0;
@@ -38,11 +37,9 @@ final class HttpResponseReader
     }
 
     /**
-     * Take what has come.
+     * Consumes the buffer, and returns true if the response is complete.
      *
-     * @param buffer to read from.
-     * @return whether the response is complete.
-     * @throws IOException when it is no such response.
+     * @throws IOException if the response is malformed or too long.
      */
     boolean accept(final ByteBuffer buffer) throws IOException
     {
@@ -88,7 +85,7 @@ final class HttpResponseReader
         bodyLength = NOT_FOUND;
         for (int at = start.length() + 2; at < end; at = lineEnd(at) + 2)
         {
-            // Text is made of these two alone: a load reads thousands of heads a second.
+            // Build strings only for the headers that matter: a load parses thousands of responses a second.
             if (isNamed(at, CONTENT_LENGTH))
             {
                 bodyLength = Integer.parseInt(line(at + CONTENT_LENGTH.length).trim());
@@ -120,7 +117,7 @@ final class HttpResponseReader
         return new String(bytes, start, lineEnd(start) - start, StandardCharsets.ISO_8859_1);
     }
 
-    /** Of a head that is complete, so there is an end. */
+    /** The headers must be complete, so that a CRLF is certain to follow. */
     private int lineEnd(final int start)
     {
         int at = start;
@@ -156,33 +153,24 @@ final class HttpResponseReader
         return NOT_FOUND;
     }
 
-    /**
-     * @return status of the complete response.
-     */
     int status()
     {
         return status;
     }
 
-    /**
-     * @return whether the server closes the connection after it.
-     */
+    /** Returns true if the response has {@code Connection: close}. */
     boolean isClosing()
     {
         return isClosing;
     }
 
-    /**
-     * @return how long the server keeps the connection while nothing is asked.
-     */
+    /** The server's idle timeout from the Keep-Alive header; {@code Integer.MAX_VALUE} without that header. */
     int keepAliveSeconds()
     {
         return keepAliveSeconds;
     }
 
-    /**
-     * @return a copy of the complete response's body.
-     */
+    /** Returns a copy of the body. */
     byte[] body()
     {
         return Arrays.copyOfRange(bytes, bodyStart, bodyStart + bodyLength);

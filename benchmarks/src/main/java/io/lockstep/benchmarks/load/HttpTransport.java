@@ -15,15 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Orders over HTTP, signed by their account's key, on a fixed number of keep-alive connections with one request out on
- * each. When all are waiting a command is not taken: it waits in the run, and its latency with it.
+ * Sends signed orders over a fixed pool of keep-alive HTTP connections, with one request in flight on each. When all
+ * are busy it applies back pressure, and the wait counts towards the order's latency.
  */
 final class HttpTransport implements OrderTransport
 {
     private static final String QUANTITY =
         BigDecimal.valueOf(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE).toPlainString();
 
-    /** A connection and what waits on it. */
+    /** A connection and its command in flight, if any. */
     private static final class Line
     {
         private final HttpConnection connection;
@@ -46,10 +46,9 @@ final class HttpTransport implements OrderTransport
     private String runId;
 
     /**
-     * @param url             of the gateway, scheme, host and port.
-     * @param keys            of the accounts, by account index.
-     * @param connections     most requests that are out.
-     * @param answerTimeoutNs how long an answer may take.
+     * @param url base URL of the gateway.
+     * @param keys by account index.
+     * @param connections pool size, and so the limit of requests in flight.
      */
     HttpTransport(final URI url, final List<ApiKey> keys, final int connections, final long answerTimeoutNs)
     {
@@ -82,7 +81,7 @@ final class HttpTransport implements OrderTransport
     {
         runId = newRunId;
         listener = newListener;
-        // What the run before has given up on may still be answered; that answer belongs to nobody.
+        // Close connections that the previous run abandoned, so that their late responses are discarded.
         for (final Line line : lines)
         {
             if (null != line.flight)
@@ -107,7 +106,7 @@ final class HttpTransport implements OrderTransport
         }
         catch (final IOException ex)
         {
-            // Not connected: nothing was sent, and the run tries again until its time is up.
+            // The connect failed, so nothing was sent. The run retries until its deadline.
             return false;
         }
         free.pop();

@@ -21,7 +21,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One user's order latency alone, and while another user sends the most expensive inputs, interleaved. */
+/**
+ * Measures one user's order latency alone and while another user sends the most expensive inputs, in interleaved
+ * rounds.
+ */
 @Command(
     name = "bench isolation",
     sortOptions = false,
@@ -78,11 +81,7 @@ public final class IsolationBench implements Callable<Integer>
     {
     }
 
-    /**
-     * Run the bench.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.exit(GatewayBench.run(new IsolationBench(), DEFAULTS, args));
@@ -105,7 +104,7 @@ public final class IsolationBench implements Callable<Integer>
             SweepFlood sweeps = new SweepFlood(options, fills))
         {
             session.open();
-            // Every path is compiled before one is measured.
+            // Warm up with all floods, so that the JIT has compiled every path before the measurement.
             final long durationS = options.durationS;
             options.durationS = Math.min(durationS, WARM_UP_S);
             measure(new Scenario("warm-up", true, true), session, sweeps);

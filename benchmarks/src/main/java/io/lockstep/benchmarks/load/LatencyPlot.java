@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Latency by percentile, as an SVG. Both axes are logarithmic: each "nine" of the percentile takes the same width.
- * Single-threaded.
+ * Plots latency by percentile as an SVG. Both axes are logarithmic: each further nine of the percentile takes the same
+ * width. Single-threaded.
  */
 final class LatencyPlot
 {
@@ -27,13 +27,13 @@ final class LatencyPlot
     private static final int LEGEND_WIDTH = 110;
     private static final String GRID_COLOUR = "#ddd";
     private static final String[] COLOURS = {"#1b6ca8", "#c25b12", "#3f8f3f"};
-    /** Lines may cover each other, and not everybody tells the colours apart. */
+    /** Dash patterns distinguish lines that overlap, and help colour-blind readers. */
     private static final String[] DASHES = {"none", "7 4", "2 3"};
 
     private static final double[] TICKS = {50, 90, 99, 99.9, 99.99};
     private static final double FIRST_NINES = nines(TICKS[0]);
     private static final int LAST_NINES = 4;
-    /** The maximum has no place on a logarithmic scale; it is drawn where the next nine would be. */
+    /** The 100th percentile is at infinity on this axis, so the maximum is drawn at the next nine. */
     private static final int MAX_NINES = LAST_NINES + 1;
     private static final int POINTS_PER_NINE = 20;
     private static final int MILLI_NS_POWER = 6;
@@ -41,20 +41,12 @@ final class LatencyPlot
     private final Map<String, Histogram> lines = new LinkedHashMap<>();
     private final String subtitle;
 
-    /**
-     * @param subtitle what was run.
-     */
     LatencyPlot(final String subtitle)
     {
         this.subtitle = subtitle;
     }
 
-    /**
-     * Add a line, unless nothing was recorded for it.
-     *
-     * @param name        for the legend.
-     * @param latenciesNs of it.
-     */
+    /** Adds a line, unless the histogram is empty. */
     void add(final String name, final Histogram latenciesNs)
     {
         if (latenciesNs.getTotalCount() > 0)
@@ -63,10 +55,6 @@ final class LatencyPlot
         }
     }
 
-    /**
-     * @param file to write, anew.
-     * @throws IOException when it cannot be written.
-     */
     void write(final Path file) throws IOException
     {
         Files.writeString(file, toString());
@@ -95,11 +83,7 @@ final class LatencyPlot
         return 2 - Math.log10(100 - percentile);
     }
 
-    /**
-     * @param svg         to write to.
-     * @param bottomPower power of ten, in nanoseconds, where the y axis begins.
-     * @param topPower    where it ends.
-     */
+    /** Draws the axes and lines. The y axis runs from 10^bottomPower to 10^topPower nanoseconds. */
     private record Drawing(Svg svg, int bottomPower, int topPower)
     {
         private void draw(final String subtitle, final Map<String, Histogram> lines)

@@ -12,8 +12,9 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 
 /**
- * Main of the load client: open loop, over SBE or HTTP. Results are lines of {@code name=value} on standard output,
- * progress is on standard error. Exit codes: 0 the run is valid; 1 it is void, or could not be done; 2 usage.
+ * The {@code load} command: an open-loop load generator over SBE, HTTP or WebSocket. It prints {@code name=value}
+ * results on standard output and progress on standard error. Exit codes: 0 for a valid run, 1 for a void or failed run,
+ * 2 for a usage error.
  */
 @Command(
     name = "load",
@@ -36,21 +37,13 @@ public final class LoadClient implements Callable<Integer>
     private final PrintStream out;
     private final PrintStream progress;
 
-    /**
-     * @param out      for results.
-     * @param progress for people.
-     */
     LoadClient(final PrintStream out, final PrintStream progress)
     {
         this.out = out;
         this.progress = progress;
     }
 
-    /**
-     * Run a load.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Runs a load; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.exit(execute(System.out, System.err, args));

@@ -14,30 +14,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The command line. Filled by picocli, checked by {@link #validate}, read by the client.
- */
+/** The load client's command-line options. Picocli fills them in, and {@link #validate} checks them. */
 final class LoadOptions
 {
-    /** Ways to the exchange. */
+    /** The protocol that carries the orders. */
     enum Transport
     {
         /** An SBE session over Aeron UDP. */
         sbe,
-        /** Signed requests to the gateway. */
+        /** Signed HTTP requests to the gateway. */
         http,
-        /** The same over the gateway's WebSocket API. */
+        /** Signed requests over the gateway's WebSocket API. */
         ws
     }
 
-    /** How the sending thread waits. */
+    /** The sending thread's idle strategy. */
     enum Idle
     {
-        /** Sleeps 250 µs at a time: kind to what runs beside it, and counted in the latency. */
+        /** Parks for 250 µs at a time. That leaves the core to other processes, but adds to the measured latency. */
         park,
-        /** Yields the core. */
+        /** Yields between polls. */
         yield,
-        /** Keeps the core. */
+        /** Busy-spins. */
         spin
     }
 
@@ -168,7 +166,8 @@ final class LoadOptions
     boolean isHelp;
 
     /**
-     * @param commandLine to name in the exception.
+     * Checks all options, and applies the default for {@code --accounts}.
+     *
      * @throws CommandLine.ParameterException naming the option and the rule.
      */
     void validate(final CommandLine commandLine)
@@ -233,7 +232,7 @@ final class LoadOptions
                 "must be http://host:port");
         }
 
-        /** Files are written after the run. What can be known before must not cost the run. */
+        /** Checks an output file now, so that a bad path does not waste a whole run. */
         private void writable(final Path file, final String option)
         {
             if (null != file)
@@ -251,19 +250,12 @@ final class LoadOptions
         return Transport.sbe == transport || isTimingRows;
     }
 
-    /**
-     * @return whether the bridge is looked at.
-     */
+    /** Returns true if the run polls the bridge's status page. */
     boolean isUsingBridge()
     {
         return isTimingRows || isFindingMax && !isWithoutBridge;
     }
 
-    /**
-     * @param runId         of the run.
-     * @param ratePerSecond of the run.
-     * @return the run.
-     */
     LoadPlan plan(final String runId, final long ratePerSecond)
     {
         return new LoadPlan(
@@ -277,17 +269,12 @@ final class LoadOptions
             answerTimeoutNs());
     }
 
-    /**
-     * @return how long an answer may take.
-     */
     long answerTimeoutNs()
     {
         return TimeUnit.SECONDS.toNanos(answerTimeoutS);
     }
 
-    /**
-     * @return configuration of an SBE client, all but the listener.
-     */
+    /** Returns a new SBE client configuration, without a listener. */
     ExchangeClient.Context clientContext()
     {
         return new ExchangeClient.Context()
@@ -298,18 +285,13 @@ final class LoadOptions
             .maxInFlight(MAX_IN_FLIGHT);
     }
 
-    /**
-     * @return what prepares the accounts over the gateway.
-     */
     GatewaySetup gatewaySetup()
     {
         return new GatewaySetup(
             gatewayUrl, ApiKey.read(adminKeyFile), ApiKey.read(cashierKeyFile), apiKeysFile, firstAccountId, accounts);
     }
 
-    /**
-     * @return configuration of an event tail, all but the handler.
-     */
+    /** Returns a new event tail configuration, without a handler. */
     EventTail.Context tailContext()
     {
         return new EventTail.Context()
@@ -318,9 +300,7 @@ final class LoadOptions
             .keyFile(clusterKeyFile);
     }
 
-    /**
-     * @return a new idle strategy for the sending thread.
-     */
+    /** Returns a new idle strategy for the sending thread. */
     IdleStrategy idleStrategy()
     {
         switch (idle)

@@ -1,16 +1,15 @@
 package io.lockstep.benchmarks.load;
 
 /**
- * One run at one rate.
+ * The parameters of one run at one rate.
  *
- * @param runId           prefix of its client order ids, new for every run.
- * @param ratePerSecond   new orders a second; cancels come on top.
- * @param warmUpNs        orders due in this time are sent and must be answered, but are not measured.
- * @param durationNs      measured time, after the warm-up.
- * @param accounts        that trade.
- * @param restPercent     of orders that rest and are cancelled.
- * @param cancelAfterNs   from an order being due to its cancel being due.
- * @param answerTimeoutNs how long an answer may take before the run gives up on it.
+ * @param runId prefix of the client order ids; unique per run.
+ * @param ratePerSecond new orders per second, not counting cancels.
+ * @param warmUpNs orders scheduled in this period must be answered, but are not measured.
+ * @param durationNs measured period after the warm-up.
+ * @param restPercent percentage of orders that rest and are then cancelled.
+ * @param cancelAfterNs from an order's scheduled time to its cancel's.
+ * @param answerTimeoutNs after which the run abandons a command.
  */
 record LoadPlan(
     String runId,
@@ -22,26 +21,17 @@ record LoadPlan(
     long cancelAfterNs,
     long answerTimeoutNs)
 {
-    /**
-     * @return number of orders of the warm-up.
-     */
     long warmUpOrders()
     {
         return Pace.count(ratePerSecond, warmUpNs);
     }
 
-    /**
-     * @return number of orders of the run.
-     */
+    /** The total number of orders, including the warm-up. */
     long orders()
     {
         return Pace.count(ratePerSecond, warmUpNs + durationNs);
     }
 
-    /**
-     * @param sequence of an order.
-     * @return its client order id.
-     */
     static String clientOrderId(final String runId, final long sequence)
     {
         return runId + '-' + sequence;

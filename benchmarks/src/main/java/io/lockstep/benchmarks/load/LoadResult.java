@@ -9,31 +9,31 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a run came to. Orders and latencies are those after the warm-up; what went wrong counts over the whole run.
- * Filled by the run, single-threaded.
+ * The counters and latency histograms of one run. Order counts and latencies exclude the warm-up; failure counts
+ * include it. Single-threaded.
  */
 final class LoadResult
 {
-    /** Of the target rate, in percent: what must have been sent for the run to count. */
+    /** A run is void if it sends less than this percentage of the target rate. */
     static final int MIN_RATE_PERCENT = 99;
 
     private static final int SIGNIFICANT_DIGITS = 3;
 
-    /** New order due → first report of it. */
+    /** From a new order's scheduled time to its first execution report. */
     final Histogram ack = histogram();
-    /** The same by minute; null until the run begins. */
+    /** {@link #ack} per minute; null until the run begins. */
     MinuteHistograms ackByMinute;
-    /** New order due → report of its fill. */
+    /** From a new order's scheduled time to the report of its first fill. */
     final Histogram trade = histogram();
-    /** Cancel due → its answer. */
+    /** From a cancel's scheduled time to its response. */
     final Histogram cancel = histogram();
-    /** Due → sent: how late the load itself was. */
+    /** From the scheduled to the actual send time: the load generator's own delay. */
     final Histogram sendDelay = histogram();
-    /** Refusals of new orders, by code. */
+    /** Rejected new orders, by reject code. */
     final Map<String, Long> rejects = new TreeMap<>();
-    /** Refusals of cancels, by code. */
+    /** Rejected cancels, by reject code. */
     final Map<String, Long> cancelRejects = new TreeMap<>();
-    /** The first few things that went wrong. */
+    /** The messages of the first few errors. */
     final List<String> errorMessages = new ArrayList<>();
     /** New orders sent. */
     long sent;
@@ -41,27 +41,26 @@ final class LoadResult
     long warmUpSent;
     /** New orders accepted. */
     long accepted;
-    /** Fills reported to those who caused them. */
+    /** Fills reported in the responses to the taking orders. */
     long trades;
-    /** Cancels sent. */
     long cancelsSent;
-    /** Cancels that took an order off. */
+    /** Cancels that succeeded. */
     long cancelled;
     /** Commands whose outcome is unknown. */
     long unknown;
-    /** Commands that failed by protocol. */
+    /** Commands that ended in a connection or protocol error. */
     long errors;
     /** Commands that were never answered. */
     long unanswered;
-    /** Orders and cancels that were due and could not be sent. */
+    /** Orders and cancels that were scheduled but never sent. */
     long unsent;
-    /** How often the transport could not take a command. */
+    /** Send attempts that met back pressure. */
     long backPressured;
-    /** Commands sent again. */
+    /** Commands that the client library resent. */
     long resends;
-    /** Highest event sequence in any answer. */
+    /** The highest event sequence number in any response. */
     long maxEventSeq = FlightListener.NO_EVENT_SEQ;
-    /** From the first measured order being due until the last was sent, nanoseconds; never less than planned. */
+    /** From the first measured order's scheduled time until the last order was sent; at least the planned duration. */
     long sendTimeNs;
 
     private final LoadPlan plan;
@@ -76,27 +75,20 @@ final class LoadResult
         return new Histogram(SIGNIFICANT_DIGITS);
     }
 
-    /**
-     * @return new orders refused.
-     */
     long rejected()
     {
         return rejects.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /**
-     * @return new orders sent a second.
-     */
+    /** New orders sent per second. */
     double achievedRatePerSecond()
     {
         return 0 == sendTimeNs ? 0 : sent * (double)TimeUnit.SECONDS.toNanos(1) / sendTimeNs;
     }
 
     /**
-     * Why the figures must not be used; empty when they may. Rejections are answers: whether they were wanted is for
-     * the reader.
-     *
-     * @return reasons.
+     * Returns the reasons why the results are invalid; empty for a valid run. Rejects count as responses and do not
+     * void a run.
      */
     List<String> voidReasons()
     {
@@ -124,9 +116,6 @@ final class LoadResult
         }
     }
 
-    /**
-     * @param lines to add this result to.
-     */
     void addTo(final ResultLines lines)
     {
         lines.add("run_id", plan.runId())

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends orders when they are due and times their answers from then, whatever happens in between: a stall of the
- * exchange delays what is sent and answered, never what is due, so it shows in the latency of every order that was due
- * meanwhile. Single-threaded; one instance, one run.
+ * An open-loop run: sends orders on a fixed schedule, and measures latency from each order's scheduled time. This
+ * avoids coordinated omission: a stall of the exchange shows in the latency of every order scheduled during it.
+ * Single-threaded; use one instance per run.
  */
 final class LoadRun implements FlightListener
 {
@@ -28,9 +28,9 @@ final class LoadRun implements FlightListener
     private final LoadResult result;
     private final long warmUpOrders;
     private final long orders;
-    /** Whose time has not come, by when they are due. */
+    /** Cancels that are not due yet, in schedule order. */
     private final ArrayDeque<Flight> cancels = new ArrayDeque<>();
-    /** Whose time has come and whose order is there to be cancelled. */
+    /** Cancels that are due and whose order has been accepted. */
     private final ArrayDeque<Flight> dueCancels = new ArrayDeque<>();
     private final ArrayDeque<Flight> free = new ArrayDeque<>();
     private Flight nextOrder;
@@ -39,12 +39,8 @@ final class LoadRun implements FlightListener
     private long lastSentNs;
 
     /**
-     * @param plan      of the run.
-     * @param startNs   when the first order is due.
-     * @param transport to the exchange.
-     * @param clock     that all times are in.
-     * @param idle      between polls.
-     * @param rows      told of measured orders.
+     * @param startNs scheduled time of the first order.
+     * @param rows receives each measured order's last event sequence number.
      */
     LoadRun(
         final LoadPlan plan,
@@ -67,11 +63,7 @@ final class LoadRun implements FlightListener
         this.orders = plan.orders();
     }
 
-    /**
-     * Run, until everything is answered or given up.
-     *
-     * @return what it came to.
-     */
+    /** Runs until every command is answered or has timed out. */
     LoadResult run()
     {
         final long resendsBefore = transport.resendCount();
@@ -126,8 +118,8 @@ final class LoadRun implements FlightListener
     }
 
     /**
-     * A client cancels what it knows to be there. A cancel that is due before its order is answered waits for that, on
-     * its own account: it stays due when it was.
+     * Queues the cancels that are due. A cancel waits until its order is answered, but its latency still counts from
+     * its scheduled time.
      */
     private void findDueCancels(final long nowNs)
     {

@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Everything that is open while loads are run: the way to the exchange, what prepares it, what watches the bridge.
- * Runs one load after the other. Single-threaded.
+ * Owns the resources that successive load runs share: the transport, the account set-up and the bridge probe.
+ * Single-threaded.
  */
 final class LoadSession implements AutoCloseable
 {
-    /** How long after a run the bridge may take to be done. */
+    /** A rate is sustained only if the bridge catches up within this time after the run. */
     static final long CATCH_UP_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long START_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -33,14 +33,13 @@ final class LoadSession implements AutoCloseable
     private static final int BASE_36 = 36;
 
     /**
-     * What became of one load.
+     * The outcome of one run.
      *
-     * @param lines       results.
-     * @param voidReasons why they must not be used; empty when they may.
-     * @param refused     orders and cancels that were refused.
-     * @param catchUpNs   from the last answer until the bridge was done; -1 when it never was, 0 when not looked at.
-     * @param answers     from an order being due to its first answer, nanoseconds.
-     * @param ages        of trades when readers got them, nanoseconds; null without readers.
+     * @param voidReasons why the results are invalid; empty for a valid run.
+     * @param refused number of rejected orders and cancels.
+     * @param catchUpNs from the last response until the bridge caught up; -1 on timeout, 0 if not measured.
+     * @param answers latency from an order's scheduled time to its first response, in nanoseconds.
+     * @param ages latency from a trade to its delivery to a subscriber, in nanoseconds; null without subscribers.
      */
     record Outcome(
         ResultLines lines,
@@ -50,9 +49,7 @@ final class LoadSession implements AutoCloseable
         Histogram answers,
         Histogram ages)
     {
-        /**
-         * @return why the rate was not sustained, or null when it was.
-         */
+        /** Returns the reason why the rate was not sustained, or null if it was. */
         String failure()
         {
             if (!voidReasons.isEmpty())
@@ -81,10 +78,7 @@ final class LoadSession implements AutoCloseable
     private StreamReaders readers;
     private int runCount;
 
-    /**
-     * @param options  checked.
-     * @param progress told what is going on.
-     */
+    /** @param options must have been validated. */
     LoadSession(final LoadOptions options, final PrintStream progress)
     {
         this.options = options;
@@ -92,9 +86,9 @@ final class LoadSession implements AutoCloseable
     }
 
     /**
-     * Connect, and create what the load trades with.
+     * Connects, and creates the load's market and accounts.
      *
-     * @throws IOException when the bridge does not answer.
+     * @throws IOException if the bridge does not respond.
      */
     void open() throws IOException
     {
@@ -135,11 +129,9 @@ final class LoadSession implements AutoCloseable
     }
 
     /**
-     * Run one load.
+     * Funds the accounts, and runs one load at this rate of new orders.
      *
-     * @param ratePerSecond new orders a second.
-     * @return what became of it.
-     * @throws IOException when the histograms or the plot cannot be written.
+     * @throws IOException if the histograms or the plot cannot be written.
      */
     Outcome run(final long ratePerSecond) throws IOException
     {
@@ -206,7 +198,10 @@ final class LoadSession implements AutoCloseable
             lines, voidReasons, refused, catchUpNs, result.ack, null == readers ? null : readers.ages());
     }
 
-    /** Wait for the bridge, then for the rows: an order whose rows never came is lost. */
+    /**
+     * Waits for the bridge to catch up, then for every order's rows. Missing rows void the run. Returns the catch-up
+     * time, or -1 on timeout.
+     */
     private long settle(
         final LoadResult result,
         final SettlementAges ages,

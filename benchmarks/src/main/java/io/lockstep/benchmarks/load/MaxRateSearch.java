@@ -2,21 +2,15 @@ package io.lockstep.benchmarks.load;
 
 import java.util.function.LongFunction;
 
-/**
- * Looks for the highest rate that is sustained: steps up by a factor until a step fails. Single-threaded.
- */
+/** Searches for the highest sustained rate: multiplies the rate by a factor until a step fails. Single-threaded. */
 final class MaxRateSearch
 {
-    /** No step was sustained. */
+    /** The result if even the first rate was not sustained. */
     static final long NONE = 0;
 
     private final double factor;
     private final int maxSteps;
 
-    /**
-     * @param factor   from one step to the next, above 1.
-     * @param maxSteps to try.
-     */
     MaxRateSearch(final double factor, final int maxSteps)
     {
         if (!(factor > 1))
@@ -28,9 +22,9 @@ final class MaxRateSearch
     }
 
     /**
-     * @param firstRate to hold, a second.
-     * @param step      holds a rate and says why it was not sustained, or null when it was.
-     * @return the highest rate that was sustained, or {@link #NONE}.
+     * Returns the highest sustained rate, or {@link #NONE}.
+     *
+     * @param step runs one rate, and returns the reason why it was not sustained, or null if it was.
      */
     long search(final long firstRate, final LongFunction<String> step)
     {
@@ -44,10 +38,7 @@ final class MaxRateSearch
         return sustained;
     }
 
-    /**
-     * @param rate of a step.
-     * @return the next step's, always higher.
-     */
+    /** Returns the next step's rate, which is higher by at least 1. */
     long next(final long rate)
     {
         return Math.max(rate + 1, Math.round(rate * factor));

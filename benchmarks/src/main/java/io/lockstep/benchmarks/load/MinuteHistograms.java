@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Latencies by the minute of a run in which their orders were due. Not thread-safe. */
+/** One latency histogram per minute of a run, keyed by the orders' scheduled times. Not thread-safe. */
 final class MinuteHistograms
 {
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -34,7 +34,10 @@ final class MinuteHistograms
         return minutes.size();
     }
 
-    /** The sum of these minutes, counted from 0. The end is exclusive, and may lie beyond the last. */
+    /**
+     * Merges the minutes from {@code begin} (counted from 0) to {@code end}, which is exclusive and may exceed the
+     * last.
+     */
     Histogram between(final int begin, final int end)
     {
         final Histogram sum = new Histogram(SIGNIFICANT_DIGITS);

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Learns from the event stream which event was the last of each order, for a transport whose answers do not say.
- * Follows the stream from its beginning on a thread of its own. An order is told from its client order id, and when it
- * was due from its sequence in that.
+ * Finds each order's last event in the event stream, for transports whose responses have no event sequence number. It
+ * replays the stream from the start on its own thread. The client order id gives the order's index, and so its
+ * scheduled time.
  */
 final class OrderEventTail implements AutoCloseable
 {
@@ -22,7 +22,7 @@ final class OrderEventTail implements AutoCloseable
     private static final long CLOSE_TIMEOUT_MS = 5_000;
     private static final long NONE = -1;
 
-    /** Orders of which run are told of, to whom. */
+    /** The run whose orders are reported, and their receiver. */
     private record Watch(String prefix, Pace pace, long firstSequence, RowSink rows)
     {
     }
@@ -38,10 +38,7 @@ final class OrderEventTail implements AutoCloseable
     private volatile boolean isClosed;
     private long sequence = NONE;
 
-    /**
-     * @param context of the tail, all but the handler.
-     * @param idle    between polls.
-     */
+    /** @param context of the tail; this constructor sets the handler. */
     OrderEventTail(final EventTail.Context context, final IdleStrategy idle)
     {
         this.context = context.handler(this::onEvent);
@@ -49,12 +46,7 @@ final class OrderEventTail implements AutoCloseable
         thread.setDaemon(true);
     }
 
-    /**
-     * Begin, and wait until an event was seen.
-     *
-     * @param wantedEventSeq to wait for.
-     * @param timeoutNs      to wait.
-     */
+    /** Starts the thread, and waits until it has read up to {@code wantedEventSeq}. */
     void start(final long wantedEventSeq, final long timeoutNs)
     {
         thread.start();
@@ -71,21 +63,16 @@ final class OrderEventTail implements AutoCloseable
     }
 
     /**
-     * Tell of the orders of a run.
+     * Reports the orders of this run to {@code rows} from now on.
      *
-     * @param runId         prefix of its client order ids.
-     * @param pace          of it.
-     * @param firstSequence from which orders are measured.
-     * @param rows          told of them.
+     * @param firstSequence index of the first measured order.
      */
     void watch(final String runId, final Pace pace, final long firstSequence, final RowSink rows)
     {
         watch = new Watch(runId + '-', pace, firstSequence, rows);
     }
 
-    /**
-     * @return the last event seen.
-     */
+    /** The sequence number of the last event read. */
     long eventSeq()
     {
         return eventSeq;
@@ -120,7 +107,7 @@ final class OrderEventTail implements AutoCloseable
     {
         header.wrap(buffer, offset);
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        // Every event begins with the event header; that of an accepted order does for the others as well.
+        // All events begin with the same event header, so the OrderAccepted decoder can read it for any of them.
         orderAccepted.wrap(buffer, body, header.blockLength(), header.version());
         final Watch current = watch;
         if (OrderAcceptedDecoder.TEMPLATE_ID == header.templateId())

@@ -1,16 +1,14 @@
 package io.lockstep.benchmarks.load;
 
-/**
- * What a command of the load does.
- */
+/** The role of a command in the load's order mix. */
 enum OrderKind
 {
-    /** A sell at the middle, which rests until the taker that follows it comes. */
+    /** A sell at the middle price, which rests until the following taker arrives. */
     MAKER,
-    /** A buy at the middle, which trades at once. */
+    /** A buy at the middle price, which trades at once. */
     TAKER,
-    /** An order away from the middle, which rests. */
+    /** An order far from the middle price, which rests until it is cancelled. */
     REST,
-    /** The cancel of an order of the kind {@link #REST}. */
+    /** The cancel of a {@link #REST} order. */
     CANCEL
 }

@@ -3,9 +3,9 @@ package io.lockstep.benchmarks.load;
 import io.lockstep.sbe.common.Side;
 
 /**
- * Decides what each order is: pairs of a sell and a buy that meet in the middle, and between them orders that rest
- * away from it. Even accounts sell and odd accounts buy, so that nobody can meet himself, in whatever order a
- * transport delivers. The same settings give the same orders. Single-threaded.
+ * Generates the load's orders deterministically: matching sell and buy pairs at the middle price, interleaved with
+ * orders that rest. Even accounts sell and odd accounts buy, so no delivery order can cause a self-trade.
+ * Single-threaded.
  */
 final class OrderMix
 {
@@ -18,8 +18,8 @@ final class OrderMix
     private boolean isTakerNext;
 
     /**
-     * @param accounts    even, at least 2.
-     * @param restPercent of orders that rest and are cancelled, 0 to 100.
+     * @param accounts must be even, and at least 2.
+     * @param restPercent percentage of orders that rest and are cancelled, 0 to 100.
      */
     OrderMix(final int accounts, final int restPercent)
     {
@@ -35,16 +35,11 @@ final class OrderMix
         this.restPercent = restPercent;
     }
 
-    /**
-     * Describe the next order.
-     *
-     * @param sequence of it; each from 0 once.
-     * @param flight   to fill: kind, account, side, price.
-     */
+    /** Fills in the next order's kind, account, side and price. Call once per sequence number, from 0. */
     void next(final long sequence, final Flight flight)
     {
         flight.sequence = sequence;
-        // Evenly spread: of any hundred orders in a row exactly restPercent rest.
+        // Spread evenly: exactly restPercent of any 100 consecutive orders rest.
         final boolean rests = sequence * restPercent / PERCENT != (sequence + 1) * restPercent / PERCENT;
         if (rests)
         {

@@ -1,36 +1,22 @@
 package io.lockstep.benchmarks.load;
 
-/**
- * A way to the exchange. Never blocks; one thread, the run's, calls everything.
- */
+/** Carries the load's orders to the exchange over one protocol. It never blocks, and only the run's thread calls it. */
 interface OrderTransport extends AutoCloseable
 {
-    /**
-     * Begin a run.
-     *
-     * @param runId    prefix of its client order ids.
-     * @param listener told what becomes of its commands.
-     */
+    /** Begins a run. {@code runId} is the prefix of its client order ids. */
     void begin(String runId, FlightListener listener);
 
     /**
-     * Send a command.
+     * Sends a command, and holds it until it is answered.
      *
-     * @param flight to send; the transport keeps it until it is answered.
-     * @return false when it cannot be taken now: nothing was sent; poll and try again.
+     * @return false on back pressure: nothing was sent, so poll and retry.
      */
     boolean send(Flight flight);
 
-    /**
-     * Receive answers.
-     *
-     * @return amount of work done; 0 lets the caller idle.
-     */
+    /** Delivers responses to the listener, and returns the work count. */
     int poll();
 
-    /**
-     * @return how often a command was sent again since the transport was opened.
-     */
+    /** The number of resends since the transport was opened. */
     long resendCount();
 
     @Override

@@ -3,11 +3,11 @@ package io.lockstep.benchmarks.load;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When each order is due: a function of the start and the rate alone, so that nothing which happens during a run can
- * move it. Immutable.
+ * The send schedule of an open-loop run. It depends only on the start time and the rate, so a slow exchange cannot
+ * shift it. Immutable.
  *
- * @param startNs       when order 0 is due, in the clock of the run.
- * @param ratePerSecond orders a second, from 1.
+ * @param startNs scheduled time of order 0, on the run's clock.
+ * @param ratePerSecond at least 1.
  */
 record Pace(long startNs, long ratePerSecond)
 {
@@ -22,10 +22,8 @@ record Pace(long startNs, long ratePerSecond)
     }
 
     /**
-     * Computed from the index and not by adding intervals up: a rate that does not divide a second must not drift.
-     *
-     * @param index of an order, from 0.
-     * @return when it is due.
+     * Returns the scheduled time of an order. It is computed from the index, because summing rounded intervals would
+     * drift.
      */
     long intendedNs(final long index)
     {
@@ -33,15 +31,11 @@ record Pace(long startNs, long ratePerSecond)
         return startNs + seconds * SECOND_NS + (index % ratePerSecond) * SECOND_NS / ratePerSecond;
     }
 
-    /**
-     * @param ratePerSecond orders a second.
-     * @param durationNs    nanoseconds.
-     * @return how many orders are due in that time, the first at its beginning.
-     */
+    /** Returns the number of orders scheduled within a duration, the first of them at its start. */
     static long count(final long ratePerSecond, final long durationNs)
     {
         final long seconds = durationNs / SECOND_NS;
-        // Rounded up: an order that is due before the end belongs to it.
+        // Round up, to include every order scheduled before the end.
         return seconds * ratePerSecond + ((durationNs % SECOND_NS) * ratePerSecond + SECOND_NS - 1) / SECOND_NS;
     }
 }

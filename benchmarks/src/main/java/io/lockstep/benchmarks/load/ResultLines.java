@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Results as lines of {@code name=value}, in the order added, for people and scripts alike. Latencies that nothing was
- * recorded for have no line. Single-threaded.
+ * Collects results as {@code name=value} lines, in insertion order. An empty histogram yields only its count.
+ * Single-threaded.
  */
 final class ResultLines
 {
@@ -69,9 +69,6 @@ final class ResultLines
         return this;
     }
 
-    /**
-     * @param out to print to.
-     */
     void print(final PrintStream out)
     {
         lines.forEach((name, value) -> out.println(name + '=' + value));

@@ -1,20 +1,13 @@
 package io.lockstep.benchmarks.load;
 
-/**
- * Told of orders whose rows are to be timed.
- */
+/** Receives the orders whose latency to the stores is measured. */
 interface RowSink
 {
-    /** Times nothing. */
+    /** Ignores all orders. */
     RowSink NONE = (eventSeq, intendedNs) ->
     {
     };
 
-    /**
-     * An order was answered.
-     *
-     * @param eventSeq   of the last event that it caused.
-     * @param intendedNs when the order was due.
-     */
+    /** Registers an answered order, with its last event's sequence number and its scheduled time. */
     void onOrder(long eventSeq, long intendedNs);
 }

@@ -8,11 +8,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Finds when an order's rows were in the database: the first time that the database's own progress, which is written
- * after all rows up to it, was seen at or past the order's last event. Never early; late by at most the interval in
- * which progress is looked at.
+ * Measures each order's latency until a store holds its events: the first sample in which the store's position is at or
+ * past the order's last event. The position is written after all rows up to it, so a result is never too low, and too
+ * high by at most the polling interval.
  * <p>
- * Thread-safe. Orders may come before or after the progress that covers them; {@link #onOrder} never waits.
+ * Thread-safe. An order may be registered before or after the sample that covers it; {@link #onOrder} never blocks.
  */
 final class RowTracker implements RowSink
 {
@@ -43,12 +43,7 @@ final class RowTracker implements RowSink
         inbox.add(new Order(eventSeq, intendedNs));
     }
 
-    /**
-     * Progress was looked at.
-     *
-     * @param eventSeq that the database holds all rows up to.
-     * @param nowNs    when that was known.
-     */
+    /** Records a sample: at {@code nowNs} the store held all rows up to {@code eventSeq}. */
     synchronized void onProgress(final long eventSeq, final long nowNs)
     {
         if (0 == progressCount || eventSeq > progressSeqs[progressCount - 1])
@@ -95,23 +90,19 @@ final class RowTracker implements RowSink
         rows.record(order.intendedNs, Math.max(0, nowNs - order.intendedNs));
     }
 
-    /**
-     * @return orders whose rows have not been seen.
-     */
+    /** The number of orders that no sample has covered yet. */
     synchronized long missing()
     {
         return inbox.size() + waiting.size();
     }
 
-    /**
-     * @return a copy of order due → rows in the database, nanoseconds.
-     */
+    /** Returns a copy of the latencies from scheduled time to stored rows, in nanoseconds. */
     synchronized Histogram rows()
     {
         return rows.between(0, Integer.MAX_VALUE);
     }
 
-    /** The same for some minutes of the run. */
+    /** As {@link #rows()}, for a range of minutes; the end is exclusive. */
     synchronized Histogram between(final int beginMinute, final int endMinute)
     {
         return rows.between(beginMinute, endMinute);

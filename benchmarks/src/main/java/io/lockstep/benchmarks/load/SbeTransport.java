@@ -13,10 +13,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/**
- * Orders over one SBE session. What the session is told unasked, fills of resting orders, is not an answer and is left
- * out.
- */
+/** Sends the load's orders over one SBE session. Unsolicited reports, such as fills of resting orders, are ignored. */
 final class SbeTransport implements OrderTransport, ExchangeListener
 {
     private final Long2ObjectHashMap<Flight> flights = new Long2ObjectHashMap<>();
@@ -26,12 +23,7 @@ final class SbeTransport implements OrderTransport, ExchangeListener
     private FlightListener listener;
     private String runId;
 
-    /**
-     * Opens the session, waiting for it.
-     *
-     * @param context        of the client, all but the listener.
-     * @param firstAccountId account 0's id.
-     */
+    /** Opens the session, and blocks until it is connected. This constructor sets the context's listener. */
     SbeTransport(final ExchangeClient.Context context, final long firstAccountId)
     {
         this.firstAccountId = firstAccountId;
@@ -145,7 +137,7 @@ final class SbeTransport implements OrderTransport, ExchangeListener
     @Override
     public void close()
     {
-        // What still waits is abandoned by closing; the run has counted it already.
+        // Closing abandons the commands in flight. The run has already counted them as unanswered.
         flights.clear();
         client.close();
     }

@@ -6,7 +6,10 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 
-/** The ages of a run's orders when Kafka, settled_trades and all tables have them. Thread-safe. */
+/**
+ * Measures a run's settlement latencies: until an order's events are in Kafka, in settled_trades, and in all tables.
+ * Thread-safe.
+ */
 final class SettlementAges implements RowSink
 {
     /** The JIT compilers of a new exchange are busy for the first two minutes. */
@@ -39,7 +42,7 @@ final class SettlementAges implements RowSink
         rows.onProgress(bridge.cqlEventSeq(), nowNs);
     }
 
-    /** Of all tables. */
+    /** The tracker for the latency until all tables are written. */
     RowTracker rows()
     {
         return rows;
@@ -50,7 +53,9 @@ final class SettlementAges implements RowSink
         return 0 == records.missing() + tradeRows.missing() + rows.missing();
     }
 
-    /** A run of more than two minutes also gets the figures from its third minute on. */
+    /**
+     * Adds the result lines. A run longer than two minutes also gets steady-state figures, from its third minute on.
+     */
     void addTo(final ResultLines lines, final MinuteHistograms reports)
     {
         lines.addMillis("row", rows.rows()).addMillis("trade_row", tradeRows.rows())
@@ -64,7 +69,7 @@ final class SettlementAges implements RowSink
         }
     }
 
-    /** A backlog that grows shows as ages that grow from line to line. */
+    /** Prints the latencies per minute. A growing backlog shows as latencies that rise from line to line. */
     void printMinutes(final PrintStream out, final MinuteHistograms reports)
     {
         out.println("| minute | report | Kafka record | settled_trades | all tables |\n|---|---|---|---|---|");

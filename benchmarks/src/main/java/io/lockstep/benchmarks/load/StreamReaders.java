@@ -20,8 +20,8 @@ import org.agrona.concurrent.EpochMicroClock;
 import org.agrona.concurrent.SystemEpochMicroClock;
 
 /**
- * Many connections to the gateway, each of which reads the trades of the load's market and looks how old they are. One
- * thread reads all of them.
+ * Subscribes many WebSocket connections to the load's trade stream, and measures each message's latency from the
+ * trade's timestamp. One thread reads all connections.
  */
 final class StreamReaders implements AutoCloseable
 {
@@ -40,7 +40,7 @@ final class StreamReaders implements AutoCloseable
     private Histogram ages = new Histogram(3);
     private long fromUs = Long.MAX_VALUE;
 
-    /** One connection. */
+    /** The handler of one connection. */
     private final class Reader extends SimpleChannelInboundHandler<TextWebSocketFrame>
     {
         private long trades;
@@ -50,7 +50,7 @@ final class StreamReaders implements AutoCloseable
         {
             if (WebSocketClientProtocolHandler.ClientHandshakeStateEvent.HANDSHAKE_COMPLETE == event)
             {
-                // Its answer says that the subscription has begun.
+                // The response to this request confirms that the subscription is active.
                 context.writeAndFlush(new TextWebSocketFrame(QUESTION));
             }
         }
@@ -91,12 +91,7 @@ final class StreamReaders implements AutoCloseable
         }
     }
 
-    /**
-     * Connect all, one after the other, and wait until each is subscribed.
-     *
-     * @param gateway that they connect to.
-     * @param count   of them.
-     */
+    /** Opens {@code count} connections in sequence, and waits until all are subscribed. */
     StreamReaders(final URI gateway, final int count)
     {
         final Bootstrap bootstrap = WebSocketClients.of(group, gateway, PATH, () ->
@@ -132,11 +127,7 @@ final class StreamReaders implements AutoCloseable
         return true;
     }
 
-    /**
-     * Forget what was read, and begin to measure later.
-     *
-     * @param delayNs until then.
-     */
+    /** Resets the counts, and measures the trades that occur {@code delayNs} or more from now. */
     synchronized void begin(final long delayNs)
     {
         ages = new Histogram(3);
@@ -144,7 +135,9 @@ final class StreamReaders implements AutoCloseable
         fromUs = clock.microTime() + TimeUnit.NANOSECONDS.toMicros(delayNs);
     }
 
-    /** Whether all have the same trades; those of the warm-up come on top of what is known. */
+    /**
+     * Returns true if all readers have the same count, and at least {@code trades}. Their counts include the warm-up.
+     */
     private synchronized boolean haveAll(final long trades)
     {
         final long first = readers.get(0).trades;
@@ -152,12 +145,10 @@ final class StreamReaders implements AutoCloseable
     }
 
     /**
-     * Wait until every reader has every trade, and tell how old they were.
+     * Waits until every reader has every trade, and adds the latencies to the results. A missing trade or a lost
+     * connection voids the run.
      *
-     * @param trades      that were measured.
-     * @param durationS   that was measured.
-     * @param lines       to add results to.
-     * @param voidReasons to add to when something was not read.
+     * @param trades number of trades after the warm-up.
      */
     void end(final long trades, final long durationS, final ResultLines lines, final List<String> voidReasons)
     {
@@ -174,9 +165,7 @@ final class StreamReaders implements AutoCloseable
         }
     }
 
-    /**
-     * @return a copy of trade → read, nanoseconds.
-     */
+    /** Returns a copy of the latencies from trade to delivery, in nanoseconds. */
     synchronized Histogram ages()
     {
         return ages.copy();

@@ -20,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Fills a market of its own with icebergs and takes them all with one order, as often as the gateway allows. The
- * taker reads its account stream.
+ * Fills a dedicated market with iceberg orders and sweeps them all with one order, as often as the gateway allows. The
+ * taker subscribes to its user data stream.
  */
 final class SweepFlood implements AutoCloseable
 {
@@ -43,7 +43,7 @@ final class SweepFlood implements AutoCloseable
     private RequestSigner taker;
     private int resting;
 
-    /** Uses the four accounts behind those of the options. Every second one is funded as a buyer. */
+    /** Uses the four accounts after those of the main load. Every second one is funded as a buyer. */
     SweepFlood(final LoadOptions options, final int fills)
     {
         url = options.gatewayUrl;
@@ -58,14 +58,14 @@ final class SweepFlood implements AutoCloseable
         taker = new RequestSigner(accounts.keys().get(1));
     }
 
-    /** Goes on with a taker that has not used its limit on fills. */
+    /** Switches to a taker whose fill rate limit is still unused. */
     void endWarmUp()
     {
         taker = new RequestSigner(accounts.keys().get(3));
         reports.reset();
     }
 
-    /** Fill the book now, so that a run begins with its first sweep. */
+    /** Refills the book. Call it before a run, so that the run begins with a sweep. */
     void fillBook(final BooleanSupplier isRunning)
     {
         final String iceberg = "{\"" + (order("SELL", 1) + "&icebergQty=" +
@@ -85,7 +85,7 @@ final class SweepFlood implements AutoCloseable
         }
     }
 
-    /** Returns the number of sweeps. */
+    /** Sweeps until stopped, and returns the number of sweeps. */
     long run(final BooleanSupplier isRunning) throws Exception
     {
         long sweeps = 0;
@@ -94,7 +94,7 @@ final class SweepFlood implements AutoCloseable
         {
             for (; isRunning.getAsBoolean(); fillBook(isRunning))
             {
-                // The gateway drops a reader that falls too far behind.
+                // Resubscribe if the gateway has disconnected the stream as a slow consumer.
                 stream = null != stream && stream.isActive() ? stream : subscribe();
                 final String status = sweep();
                 if (null == status)
@@ -120,7 +120,7 @@ final class SweepFlood implements AutoCloseable
         }
     }
 
-    /** Returns the order's status, or null while the gateway's limit on fills rejects it. */
+    /** Returns the order's status, or null if the gateway's fill rate limit rejected it. */
     private String sweep()
     {
         try
@@ -137,7 +137,7 @@ final class SweepFlood implements AutoCloseable
         }
     }
 
-    /** The messages that the taker's stream has delivered. */
+    /** The number of messages that the taker's stream has delivered. */
     long reports()
     {
         return reports.sum();

@@ -11,22 +11,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Processor time that each thread of some processes had at a moment, as Linux tells it. On a machine with a core for
- * each thread, the busiest one sets the highest rate.
+ * A sample of the CPU time of every thread of some processes, from Linux's /proc. With a core per thread, the busiest
+ * thread limits throughput.
  */
 final class ThreadTimes
 {
-    /** All Linux systems count in hundredths of a second here. */
+    /** /proc counts CPU time in ticks of USER_HZ, which is 100 on Linux. */
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** Places among the values that follow a thread's name. */
+    /** Indexes of utime and stime among the fields after the thread's name. */
     private static final int USER_TICKS = 11;
     private static final int SYSTEM_TICKS = 12;
 
     private final Map<Path, Long> timesNs = new HashMap<>();
 
-    /**
-     * @param processes folders in /proc. What has ended is left out.
-     */
+    /** @param processes their directories in /proc. Processes and threads that have exited are skipped. */
     ThreadTimes(final List<Path> processes)
     {
         for (final Path process : processes)
@@ -37,7 +35,7 @@ final class ThreadTimes
             }
             catch (final IOException | UncheckedIOException ex)
             {
-                // It has ended.
+                // The process has exited.
             }
         }
     }
@@ -47,7 +45,7 @@ final class ThreadTimes
         try
         {
             final String stat = Files.readString(thread.resolve("stat"));
-            // The name may have blanks and brackets.
+            // The thread's name may contain spaces and parentheses.
             final String[] values = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
             timesNs.put(thread, TICK_NS * (Long.parseLong(values[USER_TICKS]) + Long.parseLong(values[SYSTEM_TICKS])));
         }
@@ -57,10 +55,7 @@ final class ThreadTimes
         }
     }
 
-    /**
-     * @param before of the same processes.
-     * @return processor time since then of the thread that had most.
-     */
+    /** Returns the most CPU time that any one thread has used since an earlier sample of the same processes. */
     long busiestNs(final ThreadTimes before)
     {
         return timesNs.entrySet().stream()

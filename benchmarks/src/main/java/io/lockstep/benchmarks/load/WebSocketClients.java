@@ -19,14 +19,14 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.net.URI;
 import java.util.function.Supplier;
 
-/** Connects WebSocket clients to the gateway. Stateless. */
+/** Creates Netty WebSocket clients for the gateway. Stateless. */
 final class WebSocketClients
 {
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
     static
     {
-        // Else it tells about every connection, where results are expected.
+        // Otherwise Netty logs every connection to standard output, among the results.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     }
 
@@ -34,19 +34,13 @@ final class WebSocketClients
     {
     }
 
-    /** Threads for connections. Whoever gets them here has Netty's log out of the way. */
+    /** Creates an event loop group. Calling this also runs the static initialiser that redirects Netty's log. */
     static EventLoopGroup threads(final int count)
     {
         return new MultiThreadIoEventLoopGroup(count, NioIoHandler.newFactory());
     }
 
-    /**
-     * @param group   that reads them.
-     * @param gateway that they connect to.
-     * @param path    of the WebSocket.
-     * @param readers of what comes, one for each connection.
-     * @return what makes connections.
-     */
+    /** Returns a bootstrap for connections to this path. {@code readers} supplies one handler per connection. */
     static Bootstrap of(
         final EventLoopGroup group, final URI gateway, final String path, final Supplier<ChannelHandler> readers)
     {

@@ -26,8 +26,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Orders over the gateway's WebSocket API, each signed by its account's key. The connections take turns, and each has
- * any number of requests out. One thread reads all of them; the run's thread takes the answers from a queue.
+ * Sends signed orders over the gateway's WebSocket API, round robin over the connections and pipelined on each. One
+ * event loop reads all responses, and queues them for the run's thread.
  */
 final class WebSocketTransport implements OrderTransport
 {
@@ -40,7 +40,7 @@ final class WebSocketTransport implements OrderTransport
     private final EventLoopGroup group = WebSocketClients.threads(1);
     private final List<Channel> channels = new ArrayList<>();
     private final Queue<byte[]> answers = new ConcurrentLinkedQueue<>();
-    /** By the request's id, the oldest first. */
+    /** Commands in flight by request id, oldest first. */
     private final Map<Long, Sent> waiting = new LinkedHashMap<>();
     private final List<RequestSigner> signers;
     private final long answerTimeoutNs;
@@ -78,7 +78,7 @@ final class WebSocketTransport implements OrderTransport
             answers.add(message);
         }
 
-        /** What waits there is never answered, and the run says so. */
+        /** The connection's commands in flight then time out, which voids the run. */
         @Override
         public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
         {
@@ -87,12 +87,10 @@ final class WebSocketTransport implements OrderTransport
     }
 
     /**
-     * Opens all connections, waiting for them.
+     * Opens all connections, and blocks until they are ready.
      *
-     * @param url             of the gateway, scheme, host and port.
-     * @param keys            of the accounts, by account index.
-     * @param connections     number of them.
-     * @param answerTimeoutNs how long an answer may take.
+     * @param url base URL of the gateway.
+     * @param keys by account index.
      */
     WebSocketTransport(final URI url, final List<ApiKey> keys, final int connections, final long answerTimeoutNs)
     {
@@ -129,7 +127,7 @@ final class WebSocketTransport implements OrderTransport
     {
         runId = newRunId;
         listener = newListener;
-        // What the run before has given up on may still be answered; that answer belongs to nobody.
+        // Forget the commands that the previous run abandoned, so that their late responses are discarded.
         waiting.clear();
     }
 
@@ -147,7 +145,7 @@ final class WebSocketTransport implements OrderTransport
         return true;
     }
 
-    /** What is signed are the parameters by name, which is how they stand here. */
+    /** The signature covers the parameters sorted by name, so they are written in that order. */
     private String request(final long id, final Flight flight)
     {
         final RequestSigner signer = signers.get(flight.accountIndex);
@@ -216,7 +214,7 @@ final class WebSocketTransport implements OrderTransport
         }
     }
 
-    /** They come first. */
+    /** Reads only the first two fields, because the gateway writes id and status first. */
     private static long[] idAndStatus(final byte[] answer) throws IOException
     {
         try (JsonParser parser = JSON.createParser(answer))

@@ -1,4 +1,5 @@
 /**
- * An open-loop load client: orders are due at times that the rate alone decides, and latency counts from then.
+ * An open-loop load generator. Orders follow a fixed schedule, and latency counts from the scheduled time, which avoids
+ * coordinated omission.
  */
 package io.lockstep.benchmarks.load;

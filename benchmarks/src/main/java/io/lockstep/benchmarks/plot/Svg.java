@@ -6,9 +6,7 @@ import javax.xml.stream.XMLStreamWriter;
 import java.io.StringWriter;
 import java.util.Locale;
 
-/**
- * Writes one SVG, from front to back. Single-threaded.
- */
+/** A streaming writer for one SVG document. Single-threaded. */
 public final class Svg
 {
     private static final int TEXT_DROP = 4;
@@ -16,11 +14,7 @@ public final class Svg
     private final StringWriter out = new StringWriter();
     private final XMLStreamWriter xml;
 
-    /**
-     * @param width    of the picture.
-     * @param height   of the picture.
-     * @param fontSize of its text.
-     */
+    /** Begins a document with a white background. Sizes are in pixels. */
     public Svg(final int width, final int height, final int fontSize)
     {
         try
@@ -37,12 +31,7 @@ public final class Svg
         element("rect", "width", width, "height", height, "fill", "white");
     }
 
-    /**
-     * @param x      of the anchor.
-     * @param y      of the middle of the line.
-     * @param anchor start, middle or end.
-     * @param text   to write.
-     */
+    /** Writes text that is vertically centred on {@code y}. {@code anchor} is start, middle or end. */
     public void text(final double x, final double y, final String anchor, final String text)
     {
         try
@@ -58,10 +47,7 @@ public final class Svg
         }
     }
 
-    /**
-     * @param name           of an element without content.
-     * @param namesAndValues of its attributes, in turns.
-     */
+    /** Writes an empty element. {@code namesAndValues} alternates attribute names and values. */
     public void element(final String name, final Object... namesAndValues)
     {
         try
@@ -92,18 +78,13 @@ public final class Svg
         }
     }
 
-    /**
-     * @param value a coordinate.
-     * @return its text, as exact as a screen.
-     */
+    /** Formats a coordinate with one decimal. */
     public static String decimal(final double value)
     {
         return String.format(Locale.ROOT, "%.1f", value);
     }
 
-    /**
-     * @return the finished picture; nothing can be added to it.
-     */
+    /** Ends the document and returns it. Nothing can be added afterwards. */
     public String finish()
     {
         try

@@ -4,9 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Panels with values over time, two beside each other, as one SVG. Stateless; any thread.
- */
+/** Plots time series as one SVG, in panels arranged in two columns. Stateless. */
 public final class TimePlot
 {
     private static final int PANEL_WIDTH = 560;
@@ -23,7 +21,7 @@ public final class TimePlot
     private static final int LEGEND_LETTERS = 34;
     private static final String GRID_COLOUR = "#ddd";
     private static final String[] COLOURS = {"#1b6ca8", "#c25b12", "#3f8f3f", "#8a4fa3", "#7f6b1d", "#c2397a"};
-    /** Not everybody tells colours apart, and there may be more lines than colours. */
+    /** Dash patterns distinguish lines once the colours repeat. */
     private static final String[] DASHES = {"none", "6 3", "2 2"};
     private static final double[] STEPS = {1, 2, 4, 6, 8, 10};
 
@@ -31,29 +29,22 @@ public final class TimePlot
     {
     }
 
-    /**
-     * @param title of the panel.
-     * @param unit  of the values.
-     * @param lines in it.
-     */
+    /** One chart, whose lines share a unit and a y axis. */
     public record Panel(String title, Unit unit, List<Line> lines)
     {
     }
 
-    /**
-     * @param name   for the legend.
-     * @param values at equal distances in time; NaN where there is none.
-     */
+    /** A named series. The values are evenly spaced in time; NaN marks a gap. */
     public record Line(String name, double[] values)
     {
     }
 
-    /** How values are written on the axis. */
+    /** The unit of a panel's values, which decides how they are formatted. */
     public enum Unit
     {
-        /** A number. */
+        /** A plain number. */
         NUMBER,
-        /** A number a second. */
+        /** A count per second. */
         RATE,
         /** Bytes. */
         BYTES,
@@ -61,13 +52,10 @@ public final class TimePlot
         SECONDS,
         /** Nanoseconds. */
         NANOSECONDS,
-        /** A part of one. */
+        /** A fraction of 1, shown as a percentage. */
         SHARE;
 
-        /**
-         * @param value in this unit.
-         * @return its text, with as many digits as a person reads.
-         */
+        /** Formats a value with its unit, and with at most two decimals. */
         public String text(final double value)
         {
             return switch (this)
@@ -81,7 +69,7 @@ public final class TimePlot
             };
         }
 
-        /** The next value that a person would end an axis with. */
+        /** Rounds up to a round number for the end of an axis. */
         private double roundUp(final double value)
         {
             if (0 == value)
@@ -116,12 +104,10 @@ public final class TimePlot
     }
 
     /**
-     * Draw.
+     * Returns the SVG.
      *
-     * @param title     above all panels.
-     * @param minutes   that the values cover.
-     * @param panels    from left to right, row by row.
-     * @return the SVG.
+     * @param minutes time span of the values.
+     * @param panels from left to right, row by row.
      */
     public static String draw(final String title, final double minutes, final List<Panel> panels)
     {

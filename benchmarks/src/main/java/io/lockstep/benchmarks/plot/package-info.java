@@ -1,4 +1,2 @@
-/**
- * Plots as SVG.
- */
+/** Writes the benchmarks' plots as SVG. */
 package io.lockstep.benchmarks.plot;

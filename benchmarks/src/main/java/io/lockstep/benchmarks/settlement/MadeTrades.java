@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Trades of a core in this process, written to a journal as the bridge writes what it reads from the nodes. Used from
- * one thread; the journal may be read by others.
+ * Generates trades on an in-process state machine, and appends their events to a journal as the bridge would.
+ * Single-threaded; other threads may read the journal.
  */
 final class MadeTrades implements AutoCloseable
 {
@@ -30,7 +30,7 @@ final class MadeTrades implements AutoCloseable
         return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     }
 
-    /** Two orders that meet. */
+    /** Adds one trade, made of two matching orders. */
     void add()
     {
         core.trade(trades++, nowNs());

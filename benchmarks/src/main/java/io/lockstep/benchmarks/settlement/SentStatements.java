@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the requests of the bridge's CQL sessions. The driver makes it, from a system property, so the bridge need not
- * know of it. Thread-safe.
+ * Counts the requests of the bridge's CQL sessions. The driver instantiates it from a system property, so the bridge
+ * needs no hook. Thread-safe.
  */
 public final class SentStatements implements RequestTracker
 {
-    /** The driver's setting, as a system property. */
+    /** The system property that registers a request tracker with the driver. */
     static final String PROPERTY = "datastax-java-driver.advanced.request-tracker.classes.0";
 
     private static final Map<String, StoreTraffic> BY_TABLE = new TreeMap<>();
@@ -29,25 +29,25 @@ public final class SentStatements implements RequestTracker
 
     private final DriverContext context;
 
-    /** The driver asks for this constructor. */
+    /** The driver calls this constructor by reflection. */
     public SentStatements(final DriverContext context)
     {
         this.context = context;
     }
 
-    /** Counting takes time, so the turns that are timed do without it. */
+    /** Turns counting on or off. It is off in timed rounds, because it costs time. */
     static void count(final boolean isWanted)
     {
         isCounting = isWanted;
     }
 
-    /** All requests, with their bytes on the wire. */
+    /** Totals over all requests; the bytes are the requests' size on the wire. */
     static synchronized StoreTraffic total()
     {
         return total;
     }
 
-    /** The rows of each table, with the bytes of their values. */
+    /** Rows per table; the bytes are the size of the bound values. */
     static synchronized Map<String, StoreTraffic> byTable()
     {
         return new TreeMap<>(BY_TABLE);
@@ -86,6 +86,6 @@ public final class SentStatements implements RequestTracker
     @Override
     public void close()
     {
-        // Nothing is held for a session.
+        // There is no per-session state.
     }
 }

@@ -28,8 +28,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Measures the bridge's two sinks on stores of their own: trades a second, the cost of a trade, how old a trade is when
- * it can be queried, and how a backlog is caught up with.
+ * Benchmarks the bridge's two sinks against dedicated stores: throughput, rows and bytes per trade, latency until a
+ * trade can be queried, and catch-up on a backlog.
  */
 @Command(
     name = "bench settlement",
@@ -46,12 +46,12 @@ public final class SettlementBench implements Callable<Integer>
     static final String WRITER = "bench";
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** A rate is sustained when the stores are no further behind at its end. */
+    /** A rate is sustained if the stores catch up within this time after the last trade. */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final double SLOWER = 0.7;
-    /** Bridge and stores have much code to compile, and then run for months. */
+    /** The bridge and the stores need several rounds of JIT compilation to reach their steady state. */
     private static final int WARM_UP_ROUNDS = 3;
-    /** A table with a row for fewer than one in so many trades is not listed. */
+    /** A table with fewer than one row per this many trades is omitted from the report. */
     private static final int LEAST_SHARE = 20;
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MIB = 1 << 20;
@@ -94,11 +94,7 @@ public final class SettlementBench implements Callable<Integer>
     {
     }
 
-    /**
-     * Measure.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.setProperty(SentStatements.PROPERTY, SentStatements.class.getName());
@@ -193,7 +189,7 @@ public final class SettlementBench implements Callable<Integer>
         System.out.printf("%n| table | rows a trade | bytes of their values |%n|---|---|---|%n");
         SentStatements.byTable().forEach((table, sent) ->
         {
-            // The accounts and their deposits are written once, whatever the number of trades.
+            // Skip tables that only the one-time account set-up writes.
             if (sent.rows() * LEAST_SHARE >= trades)
             {
                 System.out.printf(Locale.ROOT, "| %s | %.2f | %,d |%n",
@@ -268,7 +264,7 @@ public final class SettlementBench implements Callable<Integer>
         {
             kafka.await(made.journal().lastEventSeq());
             cql.await(made.journal().lastEventSeq());
-            // The journal belongs to the thread that made it, so another one looks at the stores.
+            // The journal is confined to this thread, so another thread polls the sinks' positions.
             final AtomicBoolean isOver = new AtomicBoolean();
             final CompletableFuture<Void> looks = CompletableFuture.runAsync(() ->
             {

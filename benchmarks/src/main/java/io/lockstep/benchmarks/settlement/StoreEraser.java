@@ -10,7 +10,7 @@ import io.lockstep.settlement.kafka.KafkaSink;
 
 import java.time.Duration;
 
-/** Empties the bench's own stores between two turns. */
+/** Empties the benchmark's dedicated stores between rounds. */
 final class StoreEraser
 {
     private static final Duration TRUNCATE_TIMEOUT = Duration.ofMinutes(1);
@@ -31,7 +31,7 @@ final class StoreEraser
         }
     }
 
-    /** The tables stay, and with them the prepared statements. */
+    /** Truncates instead of dropping, so that prepared statements stay valid. */
     void emptyCql()
     {
         final String keyspace = configuration.cqlKeyspace();

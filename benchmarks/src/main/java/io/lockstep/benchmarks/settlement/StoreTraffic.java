@@ -2,7 +2,7 @@ package io.lockstep.benchmarks.settlement;
 
 import io.lockstep.settlement.kafka.KafkaSink;
 
-/** The rows or records that a sink has sent to its store, in so many requests and bytes. */
+/** Totals of the rows (or Kafka records), requests and bytes that a sink has sent to its store. */
 record StoreTraffic(long rows, long requests, long bytes)
 {
     static final StoreTraffic NONE = new StoreTraffic(0, 0, 0);

@@ -3,7 +3,8 @@ package io.lockstep.benchmarks.settlement;
 import org.HdrHistogram.Histogram;
 
 /**
- * How old trades are when a store has them. One thread makes trades, another one looks at the store.
+ * Measures the latency from a trade's scheduled time until a store holds it. One thread records trades, and another
+ * records the store's position.
  */
 final class TradeAges
 {
@@ -13,7 +14,7 @@ final class TradeAges
     private volatile int made;
     private volatile int stored;
 
-    /** @param count of trades, at most. */
+    /** @param count maximum number of trades. */
     TradeAges(final int count)
     {
         eventSeqs = new long[count];
@@ -27,7 +28,7 @@ final class TradeAges
         made++;
     }
 
-    /** The store has all events up to this one. */
+    /** Records that the store holds all events up to {@code eventSeq}. */
     void stored(final long eventSeq, final long nowNs)
     {
         final int last = made;
@@ -43,7 +44,7 @@ final class TradeAges
         return made - stored;
     }
 
-    /** @return nanoseconds. */
+    /** Returns the latency at this percentile, in nanoseconds. */
     long at(final double percentile)
     {
         return ages.getValueAtPercentile(percentile);

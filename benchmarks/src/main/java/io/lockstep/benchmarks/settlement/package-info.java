@@ -1,4 +1,4 @@
 /**
- * The settlement bridge's sinks, and the cost of a trade in each store, on events that are made here.
+ * {@code bench settlement}: measures the bridge's sinks, and the cost of a trade in each store, on generated events.
  */
 package io.lockstep.benchmarks.settlement;

@@ -12,24 +12,18 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * One of our dashboards, as Grafana reads it.
- *
- * @param title  of it.
- * @param panels in it.
- */
+/** The title and panels of a Grafana dashboard, read from its JSON file. */
 record Dashboard(String title, List<Panel> panels)
 {
     private static final Pattern LABEL = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
 
     /**
-     * @param title   of the panel.
-     * @param unit    by Grafana's name.
-     * @param targets expression by the pattern of its legend.
+     * @param unit Grafana's name of the unit.
+     * @param targets pairs of legend format and PromQL expression.
      */
     record Panel(String title, String unit, List<Map.Entry<String, String>> targets)
     {
-        /** Ask for its figures. */
+        /** Runs the panel's queries, and returns the data to plot. */
         TimePlot.Panel fill(final Figures figures) throws IOException, InterruptedException
         {
             final List<TimePlot.Line> lines = new ArrayList<>();

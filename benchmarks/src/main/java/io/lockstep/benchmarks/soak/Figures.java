@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The figures of a stretch of time, as Prometheus has them. Single-threaded.
- */
+/** Runs Prometheus range queries over one fixed time range. Single-threaded. */
 final class Figures
 {
     private static final int POINTS = 240;
@@ -31,11 +29,7 @@ final class Figures
     private final long fromS;
     private final long stepS;
 
-    /**
-     * @param prometheus where the server answers.
-     * @param fromS      begin, in seconds since the epoch.
-     * @param toS        end.
-     */
+    /** The range is in seconds since the epoch. */
     Figures(final URI prometheus, final long fromS, final long toS)
     {
         this.prometheus = prometheus;
@@ -43,12 +37,7 @@ final class Figures
         this.stepS = Math.max(1, (toS - fromS + POINTS - 1) / POINTS);
     }
 
-    /**
-     * One line of an answer.
-     *
-     * @param labels of it, by name.
-     * @param values at equal distances in time; NaN where there is none.
-     */
+    /** One time series of a query result. The values are evenly spaced in time; NaN marks a missing sample. */
     record Series(Map<String, String> labels, double[] values)
     {
     }

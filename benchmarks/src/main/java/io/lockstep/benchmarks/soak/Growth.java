@@ -3,11 +3,11 @@ package io.lockstep.benchmarks.soak;
 import java.util.Arrays;
 
 /**
- * By how much a value grew: its mean in the last quarter of a run beside that in the second. The first quarter is left
- * out, because caches and tables fill then, and the load is greatest.
+ * The growth of a metric during a run. The first quarter is ignored, because caches and tables fill then and the load
+ * is highest.
  *
  * @param before mean of the second quarter.
- * @param after  mean of the last quarter.
+ * @param after mean of the last quarter.
  */
 record Growth(double before, double after)
 {
@@ -19,7 +19,7 @@ record Growth(double before, double after)
             mean(Arrays.copyOfRange(values, values.length - quarter, values.length)));
     }
 
-    /** @return whether a point lies in the quarter that is left out. */
+    /** Returns true if the sample is in the ignored first quarter. */
     static boolean isEarly(final int point, final double[] values)
     {
         return point < values.length / 4;
@@ -30,7 +30,7 @@ record Growth(double before, double after)
         return Arrays.stream(values).filter(Double::isFinite).average().orElse(Double.NaN);
     }
 
-    /** @return true also when there are no figures to tell. */
+    /** Returns true if the growth exceeds {@code before * share + amount}, or if there are no samples. */
     boolean isOver(final double share, final double amount)
     {
         return !(after <= before * (1 + share) + amount);

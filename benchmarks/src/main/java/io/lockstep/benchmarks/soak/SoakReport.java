@@ -17,9 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/**
- * Draws every dashboard for a stretch of time, and tells which alerts fired and what grew.
- */
+/** Reports on a soak test: plots every dashboard, and lists the alerts that fired and the resources that grew. */
 @Command(
     name = "soak-report",
     mixinStandardHelpOptions = true,
@@ -28,21 +26,19 @@ import java.util.stream.IntStream;
 public final class SoakReport implements Callable<Integer>
 {
     private static final List<String> DASHBOARDS = List.of("overview", "cluster", "settlement", "gateway", "machine");
-    /** For the one picture that says most. */
+    /** The panels of the summary plot, soak.svg. */
     private static final List<String> ESSENTIAL = List.of("Orders and trades", "Time to the cluster and back",
         "Events that the stores are behind", "Memory", "Heap in use", "Size of the folders");
 
     private static final double MEGABYTE = 1 << 20;
 
     /**
-     * What may not grow by more than a share and an amount.
+     * The permitted growth of one metric.
      *
-     * @param name       of it.
-     * @param expression of it.
-     * @param legend     for one of its lines.
-     * @param unit       of its values.
-     * @param share      of the value before.
-     * @param amount     beside that.
+     * @param expression in PromQL.
+     * @param legend format of a series' name.
+     * @param share permitted growth as a fraction of the earlier value.
+     * @param amount additional permitted growth, in the metric's unit.
      */
     private record Limit(
         String name, String expression, String legend, TimePlot.Unit unit, double share, double amount)
@@ -52,12 +48,12 @@ public final class SoakReport implements Callable<Integer>
     private static final List<Limit> LIMITS = List.of(
         new Limit("heap after a collection", "min_over_time(jvm_memory_used_bytes{area=\"heap\"}[10m])",
             "{{job}} {{instance}}", TimePlot.Unit.BYTES, 0.1, 16 * MEGABYTE),
-        // A node that comes to lead takes as much as the leader before it, so the largest counts.
+        // Take the maximum over all nodes: a new leader grows to the size of the previous one.
         new Limit("memory", "max by (job) (process_resident_memory_bytes)",
             "{{job}}", TimePlot.Unit.BYTES, 0.1, 32 * MEGABYTE),
         new Limit("threads", "jvm_threads_current", "{{job}} {{instance}}", TimePlot.Unit.NUMBER, 0, 3),
         new Limit("open files", "process_open_fds", "{{job}} {{instance}}", TimePlot.Unit.NUMBER, 0.05, 10),
-        // Logs and events are deleted in files of 64 MB.
+        // The log and the event recording are purged in segments of 64 MB.
         new Limit("folder", "lockstep_folder_bytes{folder=~\"data.dir|journal.dir\"}",
             "{{folder}} {{instance}}", TimePlot.Unit.BYTES, 0.1, 3 * 64 * MEGABYTE));
 
@@ -79,19 +75,12 @@ public final class SoakReport implements Callable<Integer>
 
     private final PrintStream print;
 
-    /**
-     * @param print for the report.
-     */
     SoakReport(final PrintStream print)
     {
         this.print = print;
     }
 
-    /**
-     * Make the report.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Writes the report; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.exit(new CommandLine(new SoakReport(System.out)).execute(args));

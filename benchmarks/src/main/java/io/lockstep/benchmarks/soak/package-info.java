@@ -1,4 +1,2 @@
-/**
- * What Prometheus saw of an exchange: pictures of our dashboards, and whether anything grew.
- */
+/** The soak test's report: plots the dashboards from Prometheus, and detects resource growth. */
 package io.lockstep.benchmarks.soak;

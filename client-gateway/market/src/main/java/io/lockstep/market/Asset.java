@@ -1,20 +1,14 @@
 package io.lockstep.market;
 
-/**
- * A coin as an exchange has it. Immutable.
- *
- * @param coin    that it is.
- * @param assetId on the exchange.
- * @param scale   decimals of the minor unit.
- */
+/** A coin with the asset id and scale (decimals of the minor unit) that it has on one exchange. Immutable. */
 record Asset(Coin coin, int assetId, int scale)
 {
-    /** Decimals of what the market creates itself. */
+    /** Scale of the assets that the market creates. */
     static final int SCALE = 8;
-    /** A tenth of what one number holds: some accounts must have room for it. */
+    /** A tenth of the range of a long, so that the sum over several accounts does not overflow. */
     private static final long MAX_AMOUNT = Long.MAX_VALUE / 10;
 
-    /** Whole coins in minor units, as far as one number holds them. */
+    /** Converts whole coins to minor units, capped at {@link #MAX_AMOUNT}. */
     long amount(final long coins)
     {
         final long one = Market.powerOfTen(scale);

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The assets and instruments of an exchange, read from its recorded events. That takes a while on an exchange with a
- * long past, so it is done only where something of the market's names was there before. Single-threaded.
+ * The assets and instruments of an exchange, rebuilt by replaying its events. Replay is slow on a long history, so it
+ * happens only when one of the market's names or ids is already taken. Single-threaded.
  */
 final class Catalogue
 {
@@ -27,18 +27,16 @@ final class Catalogue
     {
     }
 
-    /** An instrument, and the ids of what it trades. */
+    /** An existing instrument with the ids of its two assets. */
     private record Instrument(Market market, int baseAssetId, int quoteAssetId)
     {
     }
 
     /**
-     * Read all events up to one.
+     * Replays all events up to and including {@code eventSeq}.
      *
-     * @param context  of the tail, all but the handler.
-     * @param eventSeq of the last event to read.
-     * @param session  that is kept open meanwhile.
-     * @return what there is.
+     * @param context of the tail; this method sets the handler.
+     * @param session polled during the replay, so that it does not time out.
      */
     static Catalogue read(final EventTail.Context context, final long eventSeq, final ExchangeSession session)
     {
@@ -78,7 +76,7 @@ final class Catalogue
             lastInstrumentId = Math.max(lastInstrumentId, instrument.instrumentId());
             for (final Market market : Market.ALL)
             {
-                // The HTTP dialect knows both spellings by the name of the first.
+                // The Binance API drops the underscore, and resolves a symbol to the instrument created first.
                 if (market.httpSymbol().equals(instrument.symbol().replace("_", "")))
                 {
                     instruments.putIfAbsent(market.httpSymbol(), new Instrument(
@@ -93,13 +91,16 @@ final class Catalogue
         }
     }
 
-    /** The asset with a coin's name; null when there is none. */
+    /** Returns the asset whose code is the coin's name, or null. */
     Asset asset(final Coin coin)
     {
         return assets.get(coin.name());
     }
 
-    /** The market of the same name and coins, with the rules that it has; null when there is none. */
+    /**
+     * Returns the existing market with this symbol and these assets, with the exchange's trading rules; null if there
+     * is none.
+     */
     Market market(final Market wanted, final int baseAssetId, final int quoteAssetId)
     {
         final Instrument found = instruments.get(wanted.httpSymbol());
@@ -107,7 +108,7 @@ final class Catalogue
             found.market() : null;
     }
 
-    /** Is there an instrument of that name, whatever it trades? */
+    /** Returns true if an instrument has this symbol, regardless of its assets. */
     boolean isNameTaken(final Market wanted)
     {
         return instruments.containsKey(wanted.httpSymbol());

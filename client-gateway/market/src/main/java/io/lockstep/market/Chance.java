@@ -3,24 +3,23 @@ package io.lockstep.market;
 import java.util.Random;
 
 /**
- * Random numbers from a seed: the same on every Java and machine, since {@link Random} and {@link StrictMath} are
- * specified to the last bit. Single-threaded.
+ * Seeded random numbers that are identical on every JVM and machine, because {@link Random} and {@link StrictMath} are
+ * specified bit for bit. Single-threaded.
  */
 final class Chance
 {
     private final Random random;
 
     /**
-     * @param seed   of everything.
-     * @param run    number of this run on its exchange.
-     * @param stream tells apart those who draw from the same seed.
+     * @param run number of this run on its exchange.
+     * @param stream distinguishes independent generators with the same seed and run.
      */
     Chance(final long seed, final long run, final int stream)
     {
         random = new Random(mix(mix(mix(seed) + run) + stream));
     }
 
-    /** Seeds that are close must give numbers that are not: SplitMix64's last step. */
+    /** SplitMix64's finaliser. It decorrelates adjacent seeds. */
     private static long mix(final long value)
     {
         long mixed = value + 0x9E3779B97F4A7C15L;
@@ -29,13 +28,13 @@ final class Chance
         return mixed ^ mixed >>> 31;
     }
 
-    /** From 0 to less than 1. */
+    /** Returns a uniform value in [0, 1). */
     double fraction()
     {
         return random.nextDouble();
     }
 
-    /** Near 0, seldom beyond 3 on either side: the sum of twelve fractions less 6. */
+    /** Returns an approximately standard normal value: the sum of twelve uniform values, minus 6. */
     double deviation()
     {
         double sum = -6;
@@ -46,7 +45,7 @@ final class Chance
         return sum;
     }
 
-    /** Around 1: most a little less, a few several times as much. */
+    /** Returns a log-normal factor with median 1. */
     double size(final double spread)
     {
         return StrictMath.exp(spread * deviation());

@@ -2,19 +2,16 @@ package io.lockstep.market;
 
 import java.util.List;
 
-/** What is traded. */
+/** The coins that the live market trades, with their start prices and initial funds. */
 enum Coin
 {
-    /** Bitcoin. */
     BTC(1, 95_000, 200_000, 10),
-    /** The dollar of these markets. */
+    /** The quote currency, fixed at one dollar. */
     USDT(2, 1, 2_000_000_000, 1_000_000),
-    /** Ether. */
     ETH(3, 3_400, 4_000_000, 200),
-    /** Solana. */
     SOL(4, 190, 50_000_000, 5_000);
 
-    /** All coins, in the order in which they are created. */
+    /** All coins, in creation order. */
     static final List<Coin> ALL = List.of(values());
 
     private final int assetId;
@@ -30,25 +27,25 @@ enum Coin
         this.personCoins = personCoins;
     }
 
-    /** Price on a new exchange, and the middle of the band that it stays in. */
+    /** The price on a new exchange. The random walk stays in a band around it. */
     double startDollars()
     {
         return startDollars;
     }
 
-    /** What each account of the market itself is filled up to. */
+    /** The balance, in whole coins, to which each house account is topped up. */
     long houseCoins()
     {
         return houseCoins;
     }
 
-    /** What a person is given once. */
+    /** The one-time deposit for each test user, in whole coins. */
     long personCoins()
     {
         return personCoins;
     }
 
-    /** As it is created on a new exchange. */
+    /** Returns the asset with the default id and scale, as on a new exchange. */
     Asset asset()
     {
         return new Asset(this, assetId, Asset.SCALE);

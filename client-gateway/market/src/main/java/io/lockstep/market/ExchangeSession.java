@@ -69,7 +69,7 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         static final Balance NONE = new Balance(0, 0, 0);
     }
 
-    /** The process is to end. */
+    /** Thrown out of a wait when the process is shutting down. */
     static final class StoppedException extends RuntimeException
     {
         private static final long serialVersionUID = 1;

@@ -10,8 +10,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The process that makes markets and keeps them moving. Exits with 0 after a signal, 1 when it cannot run, 2 when its
- * configuration is wrong.
+ * The process behind {@code up --market}: creates markets and keeps them trading. Exits with 0 after a signal, 1 on a
+ * failure, and 2 on invalid configuration.
  */
 public final class LiveMarket
 {
@@ -29,11 +29,7 @@ public final class LiveMarket
     {
     }
 
-    /**
-     * Run the process.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Runs the process; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.exit(run(args));
@@ -85,7 +81,7 @@ public final class LiveMarket
         {
             if (!maker.isStopped())
             {
-                // It would say that all went well.
+                // The hook would replace the failure's exit code with 0.
                 Runtime.getRuntime().removeShutdownHook(hook);
             }
             throw ex;
@@ -96,7 +92,10 @@ public final class LiveMarket
         }
     }
 
-    /** Runs in the hook of a signal. Halting says 0 where the JVM's own exit would say that a signal ended it. */
+    /**
+     * Runs in the shutdown hook. It halts with 0 after a clean stop; the JVM's own exit code would be 128 plus the
+     * signal.
+     */
     private static void stop(final MarketMaker maker, final CountDownLatch closed)
     {
         maker.stop();

@@ -5,20 +5,17 @@ import io.lockstep.client.InstrumentRequest;
 import java.util.List;
 
 /**
- * One market: its rules, and how much is quoted in it. Immutable. An exchange keeps the rules that a market was created
- * with, so those of {@link #ALL} must stay as they are.
+ * The trading rules of one market, and the size of its quotes. Immutable. An instrument's rules cannot change after
+ * creation, so the values in {@link #ALL} must not change either.
  *
- * @param instrumentId  on the exchange.
- * @param base          what is bought and sold.
- * @param quote         what prices are in.
- * @param priceScale    decimals of a price.
+ * @param priceScale decimals of a price.
  * @param quantityScale decimals of a quantity.
- * @param tickSize      step of prices, mantissa.
- * @param lotSize       step of quantities, mantissa.
- * @param maxPrice      highest price, mantissa.
- * @param maxQuantity   largest order, mantissa.
- * @param minNotional   least value of an order, minor units of the quote coin.
- * @param quoteDollars  value of a typical quote at the top of the book.
+ * @param tickSize price step, as a mantissa.
+ * @param lotSize quantity step, as a mantissa.
+ * @param maxPrice highest price, as a mantissa.
+ * @param maxQuantity largest order, as a mantissa.
+ * @param minNotional lowest order value, in minor units of the quote coin.
+ * @param quoteDollars value of a typical quote at the top of the book.
  */
 record Market(
     int instrumentId,
@@ -33,7 +30,7 @@ record Market(
     long minNotional,
     double quoteDollars)
 {
-    /** What is made on every exchange. */
+    /** The markets that are created on every exchange. */
     static final List<Market> ALL = List.of(
         new Market(1, Coin.BTC, Coin.USDT, 2, 5, 1, 1, 100_000_000, 900_000_000, 500_000_000, 25_000),
         new Market(2, Coin.ETH, Coin.USDT, 2, 4, 1, 1, 100_000_000, 90_000_000, 500_000_000, 20_000),
@@ -44,13 +41,12 @@ record Market(
     private static final int MAX_OPEN_ORDERS = 200;
     private static final int FEE_PPM = 1_000;
 
-    /** Name in the HTTP dialect. */
+    /** The symbol in the Binance API, which has no underscore. */
     String httpSymbol()
     {
         return "" + base + quote;
     }
 
-    /** The same under another id. */
     Market withId(final int otherId)
     {
         return new Market(
@@ -58,7 +54,6 @@ record Market(
             quoteDollars);
     }
 
-    /** The command that creates it. */
     InstrumentRequest request(final int baseAssetId, final int quoteAssetId)
     {
         return new InstrumentRequest()
@@ -81,13 +76,16 @@ record Market(
             .takerFeePpm(FEE_PPM);
     }
 
-    /** Ticks of a price of one quote coin. */
+    /** The number of ticks in a price of one quote coin. */
     double ticksPerCoin()
     {
         return (double)powerOfTen(priceScale) / tickSize;
     }
 
-    /** Of so many base coins: whole lots, at least one, at most the largest order. */
+    /**
+     * Converts base coins to a quantity mantissa: rounded down to whole lots, and clamped between one lot and the
+     * largest order.
+     */
     long quantity(final double coins)
     {
         final long lots = (long)(coins * powerOfTen(quantityScale) / lotSize);

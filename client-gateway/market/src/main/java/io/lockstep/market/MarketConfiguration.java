@@ -15,12 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What the market is told at start. Every value is checked when it is read; an unknown key, a missing one or a bad
- * value is an {@link IllegalArgumentException} that names the key and the rule. Immutable.
+ * The validated configuration of the live market. An unknown key, a missing key or a bad value throws an {@link
+ * IllegalArgumentException} that names the key and the rule. Immutable.
  */
 final class MarketConfiguration
 {
-    /** All keys of the market. */
     static final Settings KEYS = new Settings();
 
     private static final Pattern URL = Pattern.compile("https?://[^/?#\\s]+/?");
@@ -51,23 +50,11 @@ final class MarketConfiguration
         this.values = values;
     }
 
-    /**
-     * Read a configuration file.
-     *
-     * @param file of properties.
-     * @return the configuration.
-     */
     static MarketConfiguration load(final Path file)
     {
         return new MarketConfiguration(KEYS.read(file));
     }
 
-    /**
-     * Check and take properties.
-     *
-     * @param properties of the configuration file.
-     * @return the configuration.
-     */
     static MarketConfiguration of(final Properties properties)
     {
         return new MarketConfiguration(KEYS.of(properties));
@@ -85,7 +72,7 @@ final class MarketConfiguration
         }
     }
 
-    /** What works, but should be looked at. */
+    /** Warnings about settings that are valid but risky. */
     List<String> warnings()
     {
         return values.warnings();
@@ -126,7 +113,7 @@ final class MarketConfiguration
         return values.get(KEYS_DIR);
     }
 
-    /** Folder of the media driver; empty for a new one. */
+    /** The media driver's directory; empty to generate one. */
     String aeronDirectory()
     {
         return null == values.get(AERON_DIR) ? "" : values.get(AERON_DIR).toString();

@@ -1,6 +1,6 @@
 package io.lockstep.market;
 
-/** The market cannot be run; the message says why, for people. */
+/** A fatal error of the live market. The message is written for the operator. */
 final class MarketException extends RuntimeException
 {
     private static final long serialVersionUID = 1;

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Decides what the market's own accounts do: step after step, from the seed, the run and where prices stood, and from
- * nothing else. It never hears an answer, so two runs that start alike send the same commands. Single-threaded.
+ * Generates the house accounts' orders, step by step, from the seed, the run number and the start prices alone. It
+ * never sees a response, so two runs with the same inputs send the same commands. Single-threaded.
  */
 final class MarketFlow
 {
     private static final double TAKER_CHANCE = 0.6;
-    /** How much likelier a taker goes with the market than against it. */
+    /** Momentum: added to the probability that a taker trades in the direction of the last price move. */
     private static final double FOLLOW = 0.12;
     private static final double TAKER_DOLLARS = 900;
     private static final double TAKER_SPREAD = 1.2;
     private static final double MAX_TAKER_DOLLARS = 40_000;
-    /** Above the least value of an order, with room for the price to move. */
+    /** Above the minimum notional, with a margin for price moves. */
     private static final double MIN_TAKER_DOLLARS = 15;
-    /** How far from the middle a taker goes, as a part of the price: an emptied book is no reason to pay any price. */
+    /** A taker's limit, as a fraction of the mid price. It bounds the price paid in an emptied book. */
     private static final double MAX_SLIPPAGE = 0.003;
 
     private final List<Book> books;
@@ -29,10 +29,8 @@ final class MarketFlow
     private long stepCount;
 
     /**
-     * @param seed    of everything.
-     * @param run     number of this run on its exchange.
-     * @param markets to trade in.
-     * @param dollars where each coin stands; those that are missing stand at their start.
+     * @param run number of this run on its exchange.
+     * @param dollars current price of each coin; a missing coin begins at its start price.
      */
     MarketFlow(final long seed, final long run, final List<Market> markets, final Map<Coin, Double> dollars)
     {
@@ -42,13 +40,13 @@ final class MarketFlow
             .toList();
     }
 
-    /** Quote all books, when no quote stands. */
+    /** Places the initial quotes in all books. No earlier quote may be resting. */
     void quoteAll(final Consumer<OrderCommand> orders)
     {
         books.forEach((book) -> book.build(orders));
     }
 
-    /** Go on in one market; all take turns, and then prices move. */
+    /** Advances one market, round robin. Prices move once per round. */
     void step(final Consumer<OrderCommand> orders)
     {
         final int turn = (int)(stepCount++ % books.size());

@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the exchange, makes what is missing there and trades until it is told to stop. One thread runs it; another
- * one serves the status pages.
+ * Waits for the exchange, creates the missing markets and accounts, and trades until stopped. One thread runs it;
+ * another serves the status pages.
  */
 final class MarketMaker implements AutoCloseable, StatusServer.Source
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketMaker.class);
-    /** A step is four or five orders and cancels in one market. */
+    /** Step interval while no other client trades. A step is four or five orders and cancels in one market. */
     private static final long ALONE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long IN_COMPANY_NS = TimeUnit.MILLISECONDS.toNanos(125);
     private static final long CANCEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -43,10 +43,9 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     private volatile Trading trading;
 
     /**
-     * Start to connect and to serve the status pages; {@link #run()} does the rest.
+     * Begins to connect, and starts the status server. {@link #run()} does the rest.
      *
-     * @param configuration of it.
-     * @throws IOException when the HTTP port is taken.
+     * @throws IOException if the HTTP port is taken.
      */
     MarketMaker(final MarketConfiguration configuration) throws IOException
     {
@@ -89,7 +88,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         return statusServer.port();
     }
 
-    /** End {@link #run()} soon. Any thread. */
+    /** Asks {@link #run()} to return. May be called from any thread. */
     void stop()
     {
         isStopped = true;
@@ -100,7 +99,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         return isStopped;
     }
 
-    /** Trade until told to stop. */
+    /** Trades until {@link #stop()} is called. */
     void run()
     {
         try
@@ -130,7 +129,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         }
     }
 
-    /** Asks the gateway for something. */
+    /** A gateway request that is retried after an {@link IOException}. */
     private interface Question<T>
     {
         T ask() throws IOException;
@@ -167,7 +166,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
             session.eventSeq(), session);
     }
 
-    /** Where coins stood when people last traded, as far as the markets in dollars tell. */
+    /** Returns each coin's last traded price in its USDT market. Coins without a trade are omitted. */
     private static Map<Coin, Double> dollars(final Map<String, Double> lastPrices)
     {
         final Map<Coin, Double> dollars = new EnumMap<>(Coin.class);
@@ -182,7 +181,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         return dollars;
     }
 
-    /** Keys that the gateway knows stay as they are. */
+    /** Creates an API key for each test user, unless the gateway still accepts the key on file. */
     private Void createKeys() throws IOException
     {
         for (final Accounts.Person person : Accounts.PEOPLE)
@@ -197,7 +196,9 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         return null;
     }
 
-    /** Once told to stop nothing is waited for, but for the end of the quotes. */
+    /**
+     * After a stop request, the only wait that may continue is for the mass cancel of the quotes, up to its timeout.
+     */
     private boolean mustLeave()
     {
         return isStopped && !(isCancelling && System.nanoTime() - cancellingSinceNs < CANCEL_TIMEOUT_NS);

@@ -15,14 +15,14 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Creates what is missing on the exchange: assets, markets, accounts, money. What is there already stays as it is, and
- * a market that somebody else made is traded by its own rules. Single-threaded.
+ * Creates the assets, markets, accounts and funds that the live market lacks. Existing ones stay unchanged, and a
+ * market that another client created is traded under its own rules. Single-threaded.
  */
 final class MarketSetup
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketSetup.class);
     private static final int FEE_GROUP = 0;
-    /** The highest there is: free unless somebody wanted it so. */
+    /** The highest instrument id, and so the least likely to be taken. */
     private static final int PROBE_INSTRUMENT_ID = 4_096;
 
     private final ExchangeSession session;
@@ -31,8 +31,7 @@ final class MarketSetup
     private Catalogue catalogue;
 
     /**
-     * @param session         to create with.
-     * @param catalogueReader reads what the exchange has; called at most once, and on a new exchange never.
+     * @param catalogueReader reads the existing reference data. It is called at most once, and never on a new exchange.
      */
     MarketSetup(final ExchangeSession session, final Supplier<Catalogue> catalogueReader)
     {
@@ -41,11 +40,10 @@ final class MarketSetup
     }
 
     /**
-     * Create assets and markets.
+     * Creates the assets and markets, and returns the markets that can be traded.
      *
-     * @param listed names that the HTTP dialect has already.
-     * @return the markets.
-     * @throws MarketException when there is none.
+     * @param listed symbols that the gateway already lists.
+     * @throws MarketException if no market can be traded.
      */
     List<Market> createMarkets(final Set<String> listed)
     {
@@ -119,8 +117,11 @@ final class MarketSetup
     }
 
     /**
-     * Is there a BTCUSDT, and no BTC_USDT? Clients could not tell them apart, so no second one may be made. An
-     * instrument without a tick is never created, but a taken name is refused before the tick is looked at.
+     * Returns true if BTCUSDT exists but BTC_USDT does not. The Binance API could not distinguish the two, so the
+     * second must not be created.
+     * <p>
+     * The probe is a CreateInstrument with tick size 0. It is always rejected, but with ALREADY_EXISTS if the symbol is
+     * taken, because the symbol is checked first.
      */
     private boolean isSpeltOtherwise(final Market wanted, final int baseAssetId, final int quoteAssetId)
     {
@@ -154,7 +155,7 @@ final class MarketSetup
         return catalogue;
     }
 
-    /** Create all accounts, and give people their money unless they ever had some. */
+    /** Creates all accounts. A test user gets a deposit of each asset that the account has never held. */
     void createAccounts()
     {
         Accounts.HOUSE.forEach(this::createAccount);
@@ -175,7 +176,7 @@ final class MarketSetup
     private void createAccount(final long accountId)
     {
         final RejectCode code = session.ask((exchange) -> exchange.createAccount(accountId, FEE_GROUP));
-        // With another fee group it is there all the same.
+        // ALREADY_EXISTS means that the account has another fee group. It can still trade.
         if (RejectCode.ALREADY_EXISTS != code)
         {
             requireApplied("account " + accountId, code);
@@ -183,10 +184,10 @@ final class MarketSetup
     }
 
     /**
-     * Fill the market's own accounts up where less than half is left.
+     * Tops up each house balance that has fallen below half.
      *
-     * @return how often their balances have changed so far: a number that grows from run to run, and is the same after
-     *         the first time on every exchange.
+     * @return the run number: the sum of the house balances' versions. It grows from run to run, and is equal on all
+     *     exchanges after the first top-up.
      */
     long fillHouse()
     {
@@ -211,7 +212,7 @@ final class MarketSetup
         return changes;
     }
 
-    /** The version in the id makes this safe to repeat, however often and by whichever run. */
+    /** The transfer id contains the balance's version, which makes the deposit idempotent across retries and runs. */
     private void deposit(final long accountId, final Asset asset, final long amount, final long version)
     {
         final String transferId = "market-" + asset.coin() + "-" + version;

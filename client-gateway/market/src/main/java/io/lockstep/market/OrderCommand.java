@@ -7,36 +7,25 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * An order, or the end of one. Immutable.
+ * A new order or a cancel of a house account. Immutable.
  *
- * @param action        what is done.
- * @param accountId     whose order it is.
- * @param instrumentId  where.
- * @param side          BUY or SELL; null for a cancel.
- * @param price         limit, ticks; 0 for a cancel.
- * @param quantity      lots; 0 for a cancel.
- * @param clientOrderId of the order.
+ * @param side null for a cancel.
+ * @param price limit price as a mantissa; 0 for a cancel.
+ * @param quantity as a mantissa; 0 for a cancel.
  */
 record OrderCommand(
     Action action, long accountId, int instrumentId, Side side, long price, long quantity, String clientOrderId)
 {
-    /** What is done. */
     enum Action
     {
-        /** Rest in the book; what is in reach is traded with. */
+        /** A GTC limit order. It trades if it crosses the book, and the remainder rests. */
         QUOTE,
-        /** Trade with what is there, rest nothing. */
+        /** An IOC limit order. */
         TAKE,
-        /** End an order. */
         CANCEL
     }
 
-    /**
-     * Send it.
-     *
-     * @param client to send it with.
-     * @return what the client's method returns.
-     */
+    /** Sends the command, and returns the correlation id; negative if it was not sent. */
     long send(final ExchangeClient client)
     {
         if (Action.CANCEL == action)
@@ -48,7 +37,7 @@ record OrderCommand(
             .instrumentId(instrumentId)
             .side(side)
             .timeInForce(Action.QUOTE == action ? TimeInForce.GTC : TimeInForce.IOC)
-            // An old quote of the other side that the market has passed gives way to the new one.
+            // A new quote expires the maker's stale quotes on the other side that it crosses.
             .selfTradePrevention(SelfTradePrevention.EXPIRE_MAKER)
             .price(price)
             .quantity(quantity)

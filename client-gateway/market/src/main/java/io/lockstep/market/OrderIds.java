@@ -1,14 +1,14 @@
 package io.lockstep.market;
 
-/** Client order ids of one run: unique on the exchange, the same for the same run. Single-threaded. */
+/**
+ * Generates the client order ids of one run. They are deterministic, and unique on the exchange because they contain
+ * the run number. Single-threaded.
+ */
 final class OrderIds
 {
     private final String prefix;
     private long count;
 
-    /**
-     * @param run number of this run on its exchange.
-     */
     OrderIds(final long run)
     {
         prefix = "market-" + run + "-";

@@ -3,8 +3,8 @@ package io.lockstep.market;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long the market rests between two steps. All that it does is recorded for good, so it is slow while nobody else
- * is there. Single-threaded.
+ * Chooses the interval between two steps of the market. Every order is recorded permanently, so the market slows down
+ * while no other client is active. Single-threaded.
  */
 final class Pace
 {
@@ -17,8 +17,8 @@ final class Pace
     private boolean hasCompany;
 
     /**
-     * @param aloneNs     from step to step at least, nanoseconds.
-     * @param inCompanyNs the same for half a minute after somebody else did something, and after the start.
+     * @param aloneNs minimum interval while no other client is active.
+     * @param inCompanyNs minimum interval for 30 s after the start, and after another client's event.
      */
     Pace(final long aloneNs, final long inCompanyNs)
     {
@@ -27,11 +27,10 @@ final class Pace
     }
 
     /**
-     * From step to step at least.
+     * Returns the minimum interval between two steps.
      *
-     * @param eventCount events that others have caused so far.
-     * @param nowNs      of a clock that never goes back, nanoseconds.
-     * @return nanoseconds.
+     * @param eventCount events that other clients have caused so far.
+     * @param nowNs from a monotonic clock.
      */
     long intervalNs(final long eventCount, final long nowNs)
     {

@@ -4,32 +4,29 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * What each coin is worth: a seeded random walk in which the coins follow one another, calm and lively times take
- * turns, and every price is drawn back to where it began. Single-threaded.
+ * The dollar price of each coin: a seeded, mean-reverting random walk with correlated coins and varying volatility.
+ * Single-threaded.
  */
 final class PriceWalk
 {
-    /** The furthest that a price may be from its start: a factor of e to this, about a sixth. */
+    /** Limit on the absolute log return since the start price: about a sixth of the price. */
     static final double BAND = 0.15;
 
-    /** Of one step, in a time that is neither calm nor lively. */
+    /** Standard deviation of one step's log return at average volatility. */
     private static final double VOLATILITY = 0.00007;
     private static final double SHARED = 0.75;
     private static final double OWN = 0.65;
-    /** Part of the way back that a price goes with each step: half of it in four hours. */
+    /** Fraction of the distance to the start price that each step removes. The half-life is four hours. */
     private static final double REVERSION = 1 / 40_000.0;
     private static final double MOOD_MEMORY = 0.998;
     private static final double MOOD_CHANGE = 0.03;
 
     private final Chance chance;
-    /** Logarithm of the price as a part of the start. */
+    /** Natural logarithm of each price divided by its start price. */
     private final Map<Coin, Double> distances = new EnumMap<>(Coin.class);
     private double mood;
 
-    /**
-     * @param chance  to draw from.
-     * @param dollars where each coin stands; those that are missing stand at their start.
-     */
+    /** @param dollars current price of each coin; a missing coin begins at its start price. */
     PriceWalk(final Chance chance, final Map<Coin, Double> dollars)
     {
         this.chance = chance;

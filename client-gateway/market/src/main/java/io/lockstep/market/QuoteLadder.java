@@ -5,17 +5,17 @@ import io.lockstep.sbe.common.Side;
 import java.util.function.Consumer;
 
 /**
- * The quotes of one side of one book: a fixed number, close together at the top and ever further apart below. Knows
- * what it asked for, not what became of it: a quote that was filled or refused is soon placed anew. Single-threaded.
+ * The maker's quotes on one side of one book: a fixed number of levels, dense at the top and sparser below. It does not
+ * track fills or rejects; such a quote is replaced in its turn. Single-threaded.
  */
 final class QuoteLadder
 {
     static final int LEVELS = 20;
 
-    /** Distance of the first quote from the middle, as a part of the price; each further one is a quarter more. */
+    /** Distance of the best quote from the mid price, as a fraction of the price. It grows by a quarter per level. */
     private static final double FIRST_DISTANCE = 0.00008;
     private static final double GROWTH = 1.25;
-    /** Each quote is larger than the one above it by this part of the first. */
+    /** Size added per level, as a fraction of the best quote's size. */
     private static final double SIZE_GROWTH = 0.35;
     private static final double SIZE_SPREAD = 0.5;
 
@@ -36,7 +36,7 @@ final class QuoteLadder
         this.orderIds = orderIds;
     }
 
-    /** Quote every level, when no quote stands. */
+    /** Places a quote on every level. No earlier quote may be resting. */
     void build(final double dollarsPerBase, final double middleTicks, final Consumer<OrderCommand> orders)
     {
         for (int level = 0; level < LEVELS; level++)
@@ -46,14 +46,14 @@ final class QuoteLadder
     }
 
     /**
-     * Replace one quote: by turns the one that is furthest from its place, which follows the price, and the oldest,
-     * which brings back what was filled.
+     * Replaces one quote. It alternates between the quote furthest from its target price, to follow the market, and the
+     * oldest, to restore filled levels.
      */
     void refresh(final double dollarsPerBase, final double middleTicks, final Consumer<OrderCommand> orders)
     {
         count++;
         final int level = 0 == (count & 1) ? oldest() : furthestOff(middleTicks);
-        // The new one first: the book is never thinner for it.
+        // Place before cancelling, so that the book never loses a level.
         final String old = ids[level];
         place(level, dollarsPerBase, middleTicks, orders);
         orders.accept(new OrderCommand(
@@ -73,7 +73,10 @@ final class QuoteLadder
         return oldest;
     }
 
-    /** As a part of its distance from the middle: at the top a little is much. */
+    /**
+     * Returns the level with the largest price error relative to its distance from the mid price, which favours the top
+     * of the book.
+     */
     private int furthestOff(final double middleTicks)
     {
         int furthest = 0;
@@ -108,13 +111,13 @@ final class QuoteLadder
             Accounts.MAKER,
             market.instrumentId(),
             side,
-            // Away from the middle, so that the two sides never meet.
+            // Round away from the mid price, so that bids and asks never cross.
             (long)(Side.BUY == side ? Math.floor(price) : Math.ceil(price)) * market.tickSize(),
             market.quantity(dollars / dollarsPerBase),
             ids[level]));
     }
 
-    /** Where a quote belongs, in ticks; neighbours are a tick apart at least. */
+    /** Returns a level's target price in ticks. Adjacent levels are at least one tick apart. */
     private double target(final int level, final double middleTicks)
     {
         final double away = Math.max(middleTicks * distance(level), level + 0.25);

@@ -6,12 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Carries out what the flow decides, one command after the other and each at its pace, whatever becomes of them.
- * Single-threaded; the number of steps may be read by any thread.
+ * Sends the generated orders in sequence and at the throttled rate, regardless of their outcomes. Single-threaded; any
+ * thread may read the step count.
  */
 final class Trading
 {
-    /** Between looks at the money of the market's own accounts: five minutes in company. */
+    /** Steps between top-ups of the house balances: five minutes at the fast rate. */
     private static final long STEPS_PER_FILL = 2_400;
 
     private final ExchangeSession session;
@@ -21,12 +21,6 @@ final class Trading
     private final Queue<OrderCommand> unsent = new ArrayDeque<>();
     private volatile long stepCount;
 
-    /**
-     * @param session to trade with.
-     * @param setup   that fills up what runs low.
-     * @param flow    that decides what is done.
-     * @param pace    that decides when.
-     */
     Trading(final ExchangeSession session, final MarketSetup setup, final MarketFlow flow, final Pace pace)
     {
         this.session = session;
@@ -40,7 +34,7 @@ final class Trading
         return stepCount;
     }
 
-    /** Quote all books anew, and wait until the quotes stand. What an earlier run left is cancelled first. */
+    /** Cancels the maker's resting quotes, quotes all books again, and waits for the responses. */
     void begin()
     {
         cancelQuotes();
@@ -52,11 +46,7 @@ final class Trading
         }
     }
 
-    /**
-     * Trade. A pause is not made up for: the next step comes an interval after it.
-     *
-     * @param steps to go.
-     */
+    /** Trades for this number of steps. Steps missed during a stall are not made up. */
     void run(final long steps)
     {
         final long end = stepCount + steps;
@@ -66,7 +56,7 @@ final class Trading
             sendUnsent();
             if (session.takeOrderLost())
             {
-                // It may rest where nobody would look for it.
+                // The order may have been applied after its cancel, and would then rest for ever.
                 unsent.clear();
                 begin();
             }
@@ -100,7 +90,7 @@ final class Trading
         }
     }
 
-    /** Take all quotes of the market's own out of all books. */
+    /** Cancels the maker's quotes in all books. */
     void cancelQuotes()
     {
         final RejectCode code = session.ask((exchange) -> exchange.massCancel(Accounts.MAKER, 0, null));

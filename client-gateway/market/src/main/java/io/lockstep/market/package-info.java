@@ -1,8 +1,8 @@
 /**
- * A market that lives: makes a few well-known markets on an exchange and keeps their books and trades moving, so that
- * people can test their programs against it.
+ * The live market: creates a few well-known markets on an exchange and keeps their books and trades moving, so that
+ * users can test their programs.
  * <p>
- * {@link io.lockstep.market.LiveMarket} is the process. {@code MarketFlow} decides what is traded, from a seed and
- * counts alone; the other classes carry that out.
+ * {@link io.lockstep.market.LiveMarket} is the process. {@code MarketFlow} generates the orders deterministically from
+ * a seed; the other classes send them.
  */
 package io.lockstep.market;

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Which commands were known to be applied at which time: an answer proves that its command came before. */
+/**
+ * Tracks the latest acknowledged command at each point in time. A response proves that its command was applied before
+ * the response arrived.
+ */
 final class Acknowledgements
 {
     private final NavigableMap<Long, Long> commandSeqByTimeNs = new TreeMap<>();
@@ -14,7 +17,7 @@ final class Acknowledgements
     {
         if (commandSeq > before(answeredNs + 1))
         {
-            // Only answers that raise the maximum are kept.
+            // Keep only the responses that raise the maximum.
             final Iterator<Long> later = commandSeqByTimeNs.tailMap(answeredNs, true).values().iterator();
             while (later.hasNext() && later.next() <= commandSeq)
             {
@@ -24,7 +27,7 @@ final class Acknowledgements
         }
     }
 
-    /** @return the latest command that was acknowledged before the time; 0 for none. */
+    /** Returns the first event sequence number of the latest command acknowledged before this time; 0 for none. */
     long before(final long timeNs)
     {
         final Map.Entry<Long, Long> entry = commandSeqByTimeNs.lowerEntry(timeNs);

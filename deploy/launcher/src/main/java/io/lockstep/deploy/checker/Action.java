@@ -5,20 +5,20 @@ import io.lockstep.sbe.common.ContingencyType;
 import java.util.List;
 
 /**
- * One change of an account. Requests ask for actions and events record them; equality links the two. An action names
- * an order by {@code firstId}: the client's id that the order, or its list, was placed with.
+ * One change to an account. Requests ask for actions and events record them; the checker matches the two by equality.
+ * An action identifies an order by {@code firstId}: the client id with which the order, or its list, was placed.
  */
 sealed interface Action
 {
     long accountId();
 
-    /** Every action but a movement of money. */
+    /** An action on an instrument: every action except {@link Money}. */
     sealed interface InMarket extends Action
     {
         int instrumentId();
     }
 
-    /** @param replacedId first id of the order that the same command ends; empty for none. */
+    /** @param replacedId first id of the order that this one replaces; empty for none. */
     record Place(long accountId, int instrumentId, OrderTerms terms, String replacedId) implements InMarket
     {
     }
@@ -32,7 +32,7 @@ sealed interface Action
     {
     }
 
-    /** @param newId empty if the order keeps its id. */
+    /** @param newId the new client order id; empty if the order keeps its id. */
     record Amend(long accountId, int instrumentId, String firstId, long quantity, String newId) implements InMarket
     {
     }
@@ -45,13 +45,13 @@ sealed interface Action
     {
     }
 
-    /** @param toAccountId the payee of a transfer, else 0. */
+    /** @param toAccountId the payee of a transfer; 0 otherwise. */
     record Money(long accountId, BalanceReason reason, int assetId, long amount, String transferId, long toAccountId)
         implements Action
     {
     }
 
-    /** Changes nothing. */
+    /** A query, which has no effect. */
     record Read(long accountId, int instrumentId) implements InMarket
     {
     }

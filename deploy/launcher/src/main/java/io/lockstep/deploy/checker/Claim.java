@@ -2,14 +2,14 @@ package io.lockstep.deploy.checker;
 
 import java.util.concurrent.TimeUnit;
 
-/** The verdict of one attempt on one action, and the effect that a success names. */
+/** The result that one attempt reported for one action, linked to the recorded effect if it was a success. */
 final class Claim
 {
     final Attempt attempt;
     final Verdict verdict;
-    /** Null unless the verdict is a success whose effect the events have. */
+    /** Null unless the result is a success and the events contain its effect. */
     Effect effect;
-    /** When an equal action was first sent: the effect is later. */
+    /** When an equal action was first sent. The effect cannot be earlier. */
     long firstAskedNs;
 
     Claim(final Attempt attempt, final Verdict verdict)

@@ -18,20 +18,26 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Runs clients and faults on an exchange of its own, and has the {@link Judge} check what the clients were told. */
+/**
+ * Runs {@code chaos clients}: drives concurrent clients and injects faults on a dedicated exchange, then has the {@link
+ * Judge} check the clients' history against the events.
+ */
 public final class ClientChaos
 {
-    /** Each seed has markets of its own, and an exchange has room for 4,096. */
+    /** Each seed creates its own markets, and an exchange holds at most 4,096 instruments. */
     public static final int MAX_SEEDS = 100;
 
     private static final int REQUESTS = 50_000;
     private static final int SHORT_REQUESTS = 8_000;
-    /** The shortest pause lets the client library send a command twice. */
+    /** Even the shortest pause is long enough for the client library to resend a command. */
     private static final int MIN_PAUSE_MS = 1_600;
     private static final int MAX_SHORT_PAUSE_MS = 2_500;
     private static final int MAX_PAUSE_MS = 10_000;
     private static final int FINDINGS_SHOWN_BY_RULE = 3;
-    /** The gateway lives for a minute, and the bridge has little to do: optimising would cost more than it saves. */
+    /**
+     * C1 only. The gateway is killed about once a minute and the bridge is nearly idle, so C2 would cost more than it
+     * saves.
+     */
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
     private static final long STALL_TIMEOUT_MS = 120_000;
 
@@ -44,10 +50,9 @@ public final class ClientChaos
     private final HttpClient webSockets = HttpClient.newBuilder().executor(Runnable::run).build();
 
     /**
-     * @param instance that is set up, and has never run.
-     * @param exchange of that instance.
-     * @param progress told what happens, and what is found.
-     * @param isShort  for each fault once, and fewer requests.
+     * @param instance must be set up, and must never have run.
+     * @param progress receives progress lines and findings.
+     * @param isShort true to inject each fault once and send fewer requests.
      */
     public ClientChaos(
         final Instance instance, final LocalExchange exchange, final Progress progress, final boolean isShort)
@@ -61,9 +66,9 @@ public final class ClientChaos
     }
 
     /**
-     * @param firstSeed from which requests and faults follow.
-     * @param seeds     how many consecutive ones.
-     * @return true if every seed had all kinds of requests and faults, and no finding.
+     * Runs consecutive seeds. A seed determines the requests and the faults.
+     *
+     * @return true if every seed covered all kinds of requests and faults, and had no finding.
      */
     public boolean run(final long firstSeed, final int seeds)
     {
@@ -83,11 +88,15 @@ public final class ClientChaos
         return failed.isEmpty();
     }
 
-    /** The bridge runs for {@code balance.operations} alone, so there is no database and its sinks are paused. */
+    /**
+     * Starts the exchange without a CQL store. The bridge only serves {@code balance.operations}, so its sinks are
+     * paused.
+     */
     private void start()
     {
         exchange.writeSettings(Instance.NODE, "idle=park\nleader.timeout.ms=" + FaultInjector.LEADER_TIMEOUT_MS);
-        // A busy machine must not turn most orders away, and a restart needs no warm-up.
+        // A long queue timeout keeps a busy machine from shedding most orders. No JIT warm-up, so that restarts are
+        // quick.
         exchange.writeSettings(Instance.GATEWAY,
             "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
         exchange.startGatewayWith(QUICK_COMPILER);
@@ -149,7 +158,7 @@ public final class ClientChaos
             plan.addAll(Collections.nCopies(3, Fault.CONNECTIONS_CUT));
         }
         Collections.shuffle(plan, random);
-        // One pause of a long run may outlast the timeouts of clients and gateway.
+        // In a long run, one pause may exceed the timeouts of the clients and the gateway.
         final int longPause = isShort ? -1 : plan.indexOf(Fault.FOLLOWERS_PAUSED);
         final int requests = isShort ? SHORT_REQUESTS : REQUESTS;
         final Tally tally = history.tally();
@@ -157,7 +166,7 @@ public final class ClientChaos
         {
             final int longestMs = i == longPause ? MAX_PAUSE_MS : MAX_SHORT_PAUSE_MS;
             final int pauseMs = MIN_PAUSE_MS + random.nextInt(longestMs - MIN_PAUSE_MS);
-            // Clients recover from one fault before the next, however many requests that one has let through.
+            // Require 500 more requests, so that the clients recover from each fault before the next.
             awaitRequests(history, Math.max(requests * (i + 1L) / (plan.size() + 2), tally.requests() + 500));
             faults.inject(plan.get(i), pauseMs, clients, history, random);
         }

@@ -18,13 +18,16 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
-/** The clients of one seed, each with an account and a thread. */
+/** The concurrent clients of one seed, each with its own account and thread. */
 final class Clients implements AutoCloseable
 {
-    /** These clients wait until answers are held back. The others are then stuck in whatever they were doing. */
+    /**
+     * One client per entry stays idle until a fault stalls the cluster, and then sends over this protocol. The other
+     * clients are blocked in earlier requests by then.
+     */
     private static final List<Way> WAITING_WAYS =
         List.of(Way.HTTP, Way.SBE, Way.KAFKA, Way.HTTP, Way.WEBSOCKET, Way.SBE);
-    /** So many of them withdraw, and the rest place orders. */
+    /** The first three of the idle clients withdraw; the rest place orders. */
     private static final int WAITING_WITHDRAWALS = 3;
 
     private final History history;
@@ -62,7 +65,8 @@ final class Clients implements AutoCloseable
         {
             final long accountId = markets.accountId(i);
             final Random own = new Random(random.nextLong());
-            // Streams cost more than all requests. Half the accounts have one, under both rules and every clock.
+            // Streams cost more than all requests together, so only half the accounts subscribe. That half covers both
+            // client order id rules and every clock skew.
             sockets.add(new WebSocketTransport(
                 webSockets, ports.gateway(), accountId, keys.get(accountId), history, i % 4 < 2));
             scenarios.add(new Scenarios(new Trader(accountId, binanceAccounts.contains(accountId),
@@ -71,13 +75,16 @@ final class Clients implements AutoCloseable
         }
     }
 
-    /** @return true if the key has Binance's rule for client order ids. A gateway of an older release has none. */
+    /**
+     * Returns true if the key has Binance's client order id rule. An older gateway lacks the rule, and the key then
+     * gets the default.
+     */
     private boolean createKey(final HttpApi api, final HttpApi.Key admin, final long accountId, final boolean isBinance)
     {
         final List<String> query = new ArrayList<>(List.of("accountId", "" + accountId, "permissions", "READ,TRADE"));
         query.addAll(isBinance ? List.of("clientOrderIdRule", "BINANCE") : List.of());
         final AtomicReference<HttpApi.Reply> reply = new AtomicReference<>();
-        // The gateway may not have read of the account yet.
+        // Retry: the gateway's read model may not contain the account yet.
         Await.until(Transport.TIMEOUT_MS, () ->
         {
             reply.set(api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new)));
@@ -130,14 +137,14 @@ final class Clients implements AutoCloseable
         holdCount++;
     }
 
-    /** Cut all HTTP connections, and about a third of the WebSocket connections. */
+    /** Closes all HTTP connections, and about a third of the WebSocket connections. */
     void cutConnections(final Random random)
     {
         http.cut();
         sockets.stream().filter((socket) -> 0 == random.nextInt(3)).forEach(WebSocketTransport::cut);
     }
 
-    /** Let every client end what it does, close its orders and read its stream to the end. */
+    /** Lets every client finish its scenario, cancel its orders and drain its stream. */
     void finish()
     {
         isStopped = true;

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.checker;
 
-/** A group of events. The first sequence number orders commands, and serves as the checker's logical time. */
+/** The events of one applied command. {@code firstSeq} orders commands, and serves as the checker's logical clock. */
 final class Command
 {
     final long firstSeq;

@@ -3,9 +3,9 @@ package io.lockstep.deploy.checker;
 import java.util.List;
 
 /**
- * An action that the events record.
+ * An action as the events record it.
  *
- * @param orders that it placed or changed.
+ * @param orders the orders that it placed or changed.
  */
 record Effect(Action action, Command command, List<RecordedOrder> orders)
 {

@@ -11,10 +11,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A reject had no effect, a success had exactly the one that it describes, and an unknown outcome at most one. */
+/**
+ * Checks responses against effects: a rejected request has no effect, a successful one has exactly the effect that it
+ * describes, and one with an unknown outcome has at most one.
+ */
 final class EffectJudge
 {
-    /** All requests for equal actions, and all effects that are equal to them. */
+    /** All claims and all recorded effects for one action, matched by equality. */
     private record Dossier(Action action, List<Claim> claims, List<Effect> effects)
     {
     }
@@ -73,7 +76,9 @@ final class EffectJudge
         return dossier.action() instanceof Action.CancelAll && 0 == verdict.affected();
     }
 
-    /** Over SBE the cancel of a cancelled order is a duplicate, whichever command has cancelled it. */
+    /**
+     * Over SBE, a cancel of a cancelled order is reported as a duplicate, even if another command cancelled the order.
+     */
     private boolean findsOrderCancelled(final Dossier dossier, final Claim claim)
     {
         final RecordedOrder order = ledger.order(claim.verdict.orderId());
@@ -98,16 +103,15 @@ final class EffectJudge
     }
 
     /**
-     * The cluster's reads include every earlier answer. The gateway's include those that it gave itself.
-     *
-     * @return the latest command that the answer to the attempt must include.
+     * Returns the latest command that a read must reflect. A read from the cluster reflects every earlier response; a
+     * read from the gateway reflects the gateway's own earlier responses.
      */
     long visibleTo(final Attempt attempt)
     {
         return (attempt.request().way().isGateway() ? byGateway : byAnyWay).before(attempt.sentNs());
     }
 
-    /** @return the successes that name an effect. */
+    /** Returns the successful claims that are linked to an effect. */
     Stream<Claim> applied()
     {
         return dossiers.values().stream().flatMap((dossier) -> dossier.claims().stream())
@@ -133,7 +137,7 @@ final class EffectJudge
         }
     }
 
-    /** @return the gravest; null for none. */
+    /** Returns the most serious rule that is violated; null for none. */
     private Finding.Rule brokenRule(final Dossier dossier)
     {
         if (dossier.claims().isEmpty())
@@ -165,7 +169,8 @@ final class EffectJudge
         }
         for (final Effect effect : dossier.effects())
         {
-            // A retry that is answered as a duplicate must not cover for the rejected request that had the effect.
+            // If every request that could have caused the effect was sent after it, a rejected request caused it. A
+            // later retry that is reported as a duplicate must not hide this.
             if (causes.stream().flatMap(List::stream)
                 .allMatch((claim) -> byAnyWay.before(claim.attempt.sentNs()) >= effect.command().firstSeq))
             {
@@ -181,7 +186,7 @@ final class EffectJudge
             .collect(Collectors.groupingBy((claim) -> claim.effect.command()));
         for (final List<Claim> claims : successes.values())
         {
-            // Under Binance's rule a new request never gets the order of an earlier one.
+            // Under Binance's rule, a new request is never deduplicated against an earlier request's order.
             if (isPlacement(dossier.action()) && claims.stream().map(Claim::request).filter(Request::hasBinanceRule)
                 .map(Request::id).distinct().count() > 1)
             {
@@ -221,7 +226,7 @@ final class EffectJudge
         return action instanceof Action.Place || action instanceof Action.PlaceList;
     }
 
-    /** @return true if a retry was applied although the id of the first request was still taken. */
+    /** Returns true if a retry was applied although the first request's id was still in use. */
     private static boolean reusesTakenId(final Dossier dossier)
     {
         final List<Effect> effects = dossier.effects();
@@ -292,7 +297,8 @@ final class EffectJudge
         {
             return true;
         }
-        // A cashier who takes a released withdrawal for held pays out money that is free.
+        // The withdrawal status must be current: a cashier who sees a released withdrawal as held would pay out
+        // unreserved funds.
         final long settledSeq = completedSeq(money, BalanceReason.WITHDRAWAL_SETTLE);
         final long releasedSeq = completedSeq(money, BalanceReason.WITHDRAWAL_RELEASE);
         return switch (claim.verdict.detail())

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Orders, balances and effects as the events record them. It shares no code with the gateway's projection, whose
- * answers it is to check. Used from one thread.
+ * Orders, balances and effects, rebuilt from the events. It shares no code with the gateway's projection, because it
+ * checks the gateway's responses. Single-threaded.
  */
 final class EventLedger
 {
@@ -29,7 +29,7 @@ final class EventLedger
     private final Map<BalanceKey, Timeline<Balance>> balances = new HashMap<>();
     private final Map<Long, Timeline<StreamRecording.BalanceUpdate>> updates = new HashMap<>();
     private final List<Effect> effects = new ArrayList<>();
-    /** The terms of an order are complete only at the end of its command. */
+    /** Deferred, because an order's terms are complete only after the last event of its command. */
     private final List<Supplier<Effect>> effectsOfCommand = new ArrayList<>();
     private final List<RecordedOrder> massCancelled = new ArrayList<>();
     private Command command;
@@ -78,8 +78,8 @@ final class EventLedger
     }
 
     /**
-     * @param status     NEW or PENDING_NEW.
-     * @param replacedId of the order that ends with this event; 0 for none.
+     * @param status NEW or PENDING_NEW.
+     * @param replacedId id of the order that this one replaces; 0 for none.
      */
     void onPlaced(final RecordedOrder order, final OrderStatus status, final long replacedId)
     {
@@ -109,7 +109,7 @@ final class EventLedger
             command, List.of(order)));
     }
 
-    /** A pending order is placed, or a stop order is triggered. */
+    /** Called when a pending order becomes active or a stop order triggers. */
     void onActivated(final long orderId)
     {
         final RecordedOrder order = require(orderId);
@@ -186,7 +186,7 @@ final class EventLedger
         }
     }
 
-    /** @param delta of the available balance. */
+    /** @param delta change of the available balance. */
     void onMoney(final Action.Money money, final long delta)
     {
         if (BalanceReason.TRANSFER_IN != money.reason())
@@ -223,13 +223,13 @@ final class EventLedger
         return order;
     }
 
-    /** @return null if there is none. */
+    /** Returns null for an unknown order id. */
     RecordedOrder order(final long orderId)
     {
         return orders.get(orderId);
     }
 
-    /** @return in the order in which they were placed. */
+    /** Returns the account's orders in placement order. */
     List<RecordedOrder> orders(final long accountId)
     {
         return ordersByAccount.getOrDefault(accountId, List.of());
@@ -250,7 +250,7 @@ final class EventLedger
         });
     }
 
-    /** @return the money that came and went outside of trades. */
+    /** Returns the account's balance changes other than trades: deposits, withdrawals and transfers. */
     Timeline<StreamRecording.BalanceUpdate> updates(final long accountId)
     {
         return updates.computeIfAbsent(accountId, (id) -> new Timeline<>());

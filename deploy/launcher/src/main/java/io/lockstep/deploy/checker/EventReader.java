@@ -25,7 +25,10 @@ import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the cluster's events into ledgers, each time from the end of the last read. Used from one thread. */
+/**
+ * Reads the cluster's events into a new {@link EventLedger} per call, resuming where the previous call ended.
+ * Single-threaded.
+ */
 final class EventReader
 {
     private static final int FRAGMENTS = 256;
@@ -41,7 +44,7 @@ final class EventReader
         this.instance = instance;
     }
 
-    /** @param toSeq the last event that is needed. */
+    /** Reads at least up to event {@code toSeq}, and stops at the end of a command. */
     EventLedger read(final long toSeq)
     {
         ledger = new EventLedger();
@@ -90,7 +93,7 @@ final class EventReader
                 ledger.onTrailing(view.following().orderId(), view.following().trailingDelta());
             case OrderRenamedDecoder.TEMPLATE_ID ->
                 ledger.onRenamed(view.renamed().orderId(), view.renamed().clientOrderId());
-            // No client asks for DECREMENT, the other cause of this event.
+            // Always an amend: no client uses the self-trade prevention mode DECREMENT, which also emits this event.
             case OrderReducedDecoder.TEMPLATE_ID ->
                 ledger.onAmended(view.reduced().orderId(), view.reduced().quantity());
             case OrderMovedDecoder.TEMPLATE_ID -> ledger.onMoved(view.moved().orderId(), view.moved().price());
@@ -159,7 +162,7 @@ final class EventReader
             change.transferId(), orZero(change.counterpartyAccountId())), change.availableDelta());
     }
 
-    /** @return 0 for SBE's null. */
+    /** Maps SBE's null value to 0. */
     static long orZero(final long value)
     {
         return OrderRequest.NULL_VALUE == value ? 0 : value;

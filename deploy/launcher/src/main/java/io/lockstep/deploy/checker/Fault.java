@@ -1,11 +1,11 @@
 package io.lockstep.deploy.checker;
 
-/** What happens to the exchange while the clients trade. */
+/** The faults that are injected while the clients trade. */
 enum Fault
 {
-    /** The leader takes commands, and commits none. */
+    /** The leader appends commands to its log but cannot commit them. */
     FOLLOWERS_PAUSED,
-    /** Commands wait in the leader's socket. */
+    /** Commands queue in the leader's socket buffer. */
     LEADER_PAUSED,
     LEADER_KILLED,
     GATEWAY_KILLED,

@@ -14,14 +14,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** Causes faults, one after the other, and counts those that had the intended effect. Used from one thread. */
+/** Injects one fault at a time, and counts those that had the intended effect. Single-threaded. */
 final class FaultInjector
 {
-    /** Longer than any pause, so that the leader stays. The nodes notice a killed leader at once all the same. */
+    /** Longer than any pause, so that a pause causes no election. The nodes still detect a killed leader at once. */
     static final int LEADER_TIMEOUT_MS = 30_000;
 
     private static final int MIN_HOLD_MS = 1_000;
-    /** Aeron ends a node that has stood still for 10 s, so leader and followers take turns in a long hold. */
+    /**
+     * Aeron terminates a node that stalls for 10 s, so a longer stall pauses the leader and the followers in
+     * succession.
+     */
     private static final int MAX_PAUSE_MS = 5_000;
     private static final int MAX_TRIES = 5;
 
@@ -38,7 +41,7 @@ final class FaultInjector
         this.progress = progress;
     }
 
-    /** @param pauseMs of a fault that holds answers back. */
+    /** @param pauseMs duration of the fault, if it pauses nodes. */
     void inject(
         final Fault fault, final long pauseMs, final Clients clients, final History history, final Random random)
     {
@@ -61,7 +64,10 @@ final class FaultInjector
         }
     }
 
-    /** @return null if the leader changed or answers kept coming: then it was not the fault that was asked for. */
+    /**
+     * Stalls the cluster with SIGSTOP, and describes the result. Returns null if the leader changed or responses kept
+     * arriving; the attempt then does not count.
+     */
     private String hold(final boolean pausesLeader, final long pauseMs, final Clients clients, final History history)
     {
         final int leader = awaitCluster();
@@ -84,7 +90,7 @@ final class FaultInjector
                 signal("-CONT", first);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(leftMs));
-            // On a busy machine, answers from before the pause are still on their way for a while.
+            // On a busy machine, responses from before the pause keep arriving for a while.
             Await.until(MAX_PAUSE_MS - leftMs, () -> history.silenceMs() >= MIN_HOLD_MS);
             heldMs = history.silenceMs();
         }
@@ -137,7 +143,7 @@ final class FaultInjector
         return "";
     }
 
-    /** @return the leader, once all nodes are ready. */
+    /** Waits until all nodes are ready, and returns the leader's id. */
     int awaitCluster()
     {
         final AtomicInteger leader = new AtomicInteger();

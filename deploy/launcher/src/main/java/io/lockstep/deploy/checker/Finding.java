@@ -3,7 +3,7 @@ package io.lockstep.deploy.checker;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A broken promise, with the requests, answers and events that show it. */
+/** A violated guarantee, with the requests, responses and events that prove the violation. */
 record Finding(Rule rule, String subject, List<String> evidence)
 {
     enum Rule
@@ -28,7 +28,7 @@ record Finding(Rule rule, String subject, List<String> evidence)
             this.text = text;
         }
 
-        /** @return false if it is about an answer. */
+        /** Returns true for a rule on stream messages, and false for a rule on responses. */
         boolean isAboutStream()
         {
             return compareTo(MISSING_REPORT) >= 0;

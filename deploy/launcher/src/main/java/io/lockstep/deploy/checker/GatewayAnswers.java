@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the gateway's JSON as its manual tells clients to. */
+/** Decodes the gateway's JSON responses and stream messages, following the API documentation. */
 final class GatewayAnswers
 {
     private static final Set<Long> TURNED_AWAY_CODES = Set.of(-1001L, -1003L, -1015L, -1021L);
@@ -19,7 +19,7 @@ final class GatewayAnswers
     {
     }
 
-    /** @param body the result, or the error. */
+    /** @param body the parsed result or error. */
     static List<Verdict> verdicts(final Request request, final long status, final Object body)
     {
         final Map<String, Object> json = Json.asObject(body);
@@ -96,7 +96,7 @@ final class GatewayAnswers
             List.of());
     }
 
-    /** Add a message of an account's stream to its recording. */
+    /** Appends a user data stream message to the recording. */
     static void record(final Map<String, Object> event, final StreamRecording stream)
     {
         switch (String.valueOf(event.get("e")))
@@ -132,7 +132,7 @@ final class GatewayAnswers
         return Boolean.TRUE.equals(json.get("duplicate"));
     }
 
-    /** @return the objects of a list, or the one object. */
+    /** Returns a JSON array's objects, or a single object as a list of one. */
     private static List<Map<String, Object>> list(final Object json)
     {
         if (json instanceof List<?> items)
@@ -142,7 +142,7 @@ final class GatewayAnswers
         return null == json ? List.of() : List.of(Json.asObject(json));
     }
 
-    /** @return 0 for none. */
+    /** Returns 0 for null. */
     static long number(final Object value)
     {
         if (value instanceof Long whole)

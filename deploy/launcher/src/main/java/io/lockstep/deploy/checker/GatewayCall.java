@@ -14,10 +14,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * A request in the gateway's terms. The same request always gives the same parameters.
+ * A request mapped to a gateway route and its parameters. The mapping is deterministic, so copies of a request have
+ * identical bytes.
  *
- * @param webSocketMethod null if only HTTP offers it.
- * @param parameters      sorted by name.
+ * @param webSocketMethod null if the route exists only over HTTP.
+ * @param parameters sorted by name.
  */
 record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<String, Object> parameters)
 {
@@ -37,7 +38,7 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
         return new GatewayCall(route[0], "/api/v3/" + route[1], route.length > 2 ? route[2] : null, parameters);
     }
 
-    /** @return HTTP method, path and WebSocket method. */
+    /** Fills in the parameters, and returns HTTP method, path and WebSocket method, separated by spaces. */
     private static String route(final Request request, final Action action, final Map<String, Object> into)
     {
         final Request.Target target = request.target();
@@ -198,7 +199,7 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
         return request.actions().stream().map(element).collect(Collectors.joining(",", "[", "]"));
     }
 
-    /** @param fields whose values need no escapes. */
+    /** Writes a flat JSON object. Values are not escaped. */
     static String json(final Map<String, Object> fields)
     {
         final StringJoiner text = new StringJoiner(",", "{", "}");
@@ -207,7 +208,7 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
         return text.toString();
     }
 
-    /** @param encoder of each value. */
+    /** Joins the parameters into a query string, applying the encoder to each value. */
     String query(final UnaryOperator<String> encoder)
     {
         final StringJoiner text = new StringJoiner("&");

@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
-/** All that the clients of one seed sent and were told: decoded in memory, and as text in a file. Thread-safe. */
+/**
+ * Every request, response and stream message of one seed's clients: decoded in memory, and as text in a file.
+ * Thread-safe.
+ */
 final class History implements AutoCloseable
 {
     private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
@@ -63,7 +66,7 @@ final class History implements AutoCloseable
         streams.add(stream);
     }
 
-    /** Pass on an answer. One that cannot be decoded fails the run. */
+    /** Decodes a response and passes it to the handler. A response that cannot be decoded fails the run. */
     void read(
         final Request request, final String text, final Supplier<List<Verdict>> decoder,
         final Transport.AnswerHandler handler)
@@ -85,7 +88,7 @@ final class History implements AutoCloseable
         handler.onAnswer(verdicts, text);
     }
 
-    /** @return the task, whose exception fails the run. */
+    /** Wraps a task so that an exception fails the run. */
     Runnable guarded(final Runnable task)
     {
         return () ->
@@ -107,7 +110,7 @@ final class History implements AutoCloseable
         write("failure: " + reason);
     }
 
-    /** Write a line after the microseconds since the beginning. */
+    /** Writes a line, prefixed with the microseconds since the start of the run. */
     synchronized void write(final String line)
     {
         try
@@ -125,7 +128,7 @@ final class History implements AutoCloseable
         }
     }
 
-    /** @return the time since a client was last told that a change was applied. */
+    /** Returns the time since the last successful response to a write request. */
     long silenceMs()
     {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastAppliedNs);

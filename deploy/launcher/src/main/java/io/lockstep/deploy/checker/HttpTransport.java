@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.agrona.CloseHelper;
 
 /**
- * HTTP over plain sockets. The JDK's clients send a request again by themselves when a connection breaks, which would
- * hide a copy from the history, and their connections cannot be cut.
+ * Sends HTTP over plain sockets. The JDK's clients retry silently when a connection breaks, which would hide a copy
+ * from the history, and their connections cannot be closed from outside.
  */
 final class HttpTransport implements Transport, AutoCloseable
 {
@@ -120,7 +120,7 @@ final class HttpTransport implements Transport, AutoCloseable
         return line.toString().strip();
     }
 
-    /** Close every connection, also those that wait for an answer. */
+    /** Closes every connection, including those with a request in flight. */
     void cut()
     {
         idle.clear();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Checks a history against the events. A pure function: it reads no clock and asks no process. */
+/** Checks a client history against the recorded events. It is a pure function: it reads no clock and does no I/O. */
 final class Judge
 {
     private Judge()

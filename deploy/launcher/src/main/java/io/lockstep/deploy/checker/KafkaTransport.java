@@ -16,7 +16,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Writes {@code balance.operations}, and finds each answer by the partition and offset that it names. */
+/**
+ * Produces requests to {@code balance.operations}, and correlates each result by the request's partition and offset.
+ */
 final class KafkaTransport implements Transport, AutoCloseable
 {
     private record Place(long partition, long offset)

@@ -2,7 +2,10 @@ package io.lockstep.deploy.checker;
 
 import java.util.List;
 
-/** The kinds of requests, each with the ways in that offer it. A run must apply each kind over each of its ways. */
+/**
+ * The kinds of requests, each with the protocols that support it. A run must succeed with each kind over each of its
+ * protocols.
+ */
 enum Kind
 {
     LIMIT, LIMIT_IOC, LIMIT_FOK, LIMIT_GTD, LIMIT_MAKER, ICEBERG, MARKET, MARKET_BY_QUOTE,

@@ -11,16 +11,16 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * The assets, markets and accounts of one seed. All scales are 0, and ticks and lots are 1, so every way in and the
- * events have the same numbers.
+ * The assets, markets and accounts of one seed. All scales are 0 and ticks and lots are 1, so numbers are identical in
+ * every protocol and in the events.
  *
- * @param round counts the seeds on one exchange from 0.
+ * @param round index of the seed on its exchange, from 0.
  */
 record Markets(int round)
 {
     static final int BASE = 1;
     static final int QUOTE = 2;
-    /** Accounts have none of it, except for a moment. */
+    /** An asset that accounts hold only briefly, to provoke INSUFFICIENT_BALANCE. */
     static final int SCARCE = 3;
     static final int CLIENTS = 36;
 
@@ -48,19 +48,19 @@ record Markets(int round)
         return 1_000L * (round + 1) + client;
     }
 
-    /** @return the market in which all clients trade. */
+    /** The instrument in which all clients trade. */
     int shared()
     {
         return round * MARKETS + 1;
     }
 
-    /** @return the market of the scarce asset, which has no buyer. */
+    /** The instrument of the scarce asset, which has no buyer. */
     int scarce()
     {
         return shared() + 1;
     }
 
-    /** @return a market that the client has for itself, so that it can arrange the book. */
+    /** The instrument that only this client uses, so that it can arrange the book. */
     int own(final int client)
     {
         return scarce() + 1 + client;

@@ -3,9 +3,9 @@ package io.lockstep.deploy.checker;
 import io.lockstep.sbe.common.OrderStatus;
 
 /**
- * The state of an order, as a client is told it or as the events leave it.
+ * An order's state at one moment, from a response or from the events.
  *
- * @param status   NEW also for an order that waits for its stop price.
+ * @param status NEW also for an untriggered stop.
  * @param quantity 0 in the events of an order by quote quantity.
  */
 record OrderFacts(long orderId, OrderStatus status, long price, long quantity, long filled, long filledQuote)

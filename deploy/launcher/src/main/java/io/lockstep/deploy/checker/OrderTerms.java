@@ -5,10 +5,10 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * An order as its client asks for it, and as its first event must record it. A number that is not given is 0.
+ * An order's parameters, as the client sends them and as its first event must record them. An absent number is 0.
  *
- * @param clientOrderId empty if the gateway is to make one up.
- * @param timeInForce   GTC for an order without a limit price.
+ * @param clientOrderId empty if the gateway generates the id.
+ * @param timeInForce GTC for an order without a limit price.
  */
 record OrderTerms(
     String clientOrderId,
@@ -23,7 +23,7 @@ record OrderTerms(
     long expireTimeMs,
     int trailingDelta)
 {
-    /** Every id that a client chooses begins so, and none that the gateway makes up. */
+    /** Distinguishes ids that a client chose from ids that the gateway generated. */
     static final String ID_PREFIX = "id.";
 
     static OrderTerms limit(final String id, final Side side, final long price, final long quantity)

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A read shows a state that held after the latest command whose answer had come before the read was sent. */
+/**
+ * Checks that reads are not stale: a read must show a state at or after the latest command that was acknowledged before
+ * the read was sent.
+ */
 final class ReadJudge
 {
     private final EventLedger ledger;
@@ -18,13 +21,13 @@ final class ReadJudge
         this.findings = findings;
     }
 
-    /** @param sinceSeq the command that the read must include. */
+    /** @param sinceSeq first event of the latest command that the read must reflect. */
     void judge(final Attempt attempt, final long sinceSeq)
     {
         final Request request = attempt.request();
         final Verdict verdict = attempt.verdicts().get(0);
         final List<String> faults = new ArrayList<>();
-        // Clients read only the accounts and the recent orders that they have been told of.
+        // A read must not be rejected: clients only read their own account and recently acknowledged orders.
         if (Verdict.Outcome.REJECT == verdict.outcome())
         {
             faults.add("it was rejected");
@@ -75,7 +78,7 @@ final class ReadJudge
             earliestSeq = Math.max(earliestSeq, order.placedSeq());
             endSeq = Math.min(endSeq, order.closedSeq());
         }
-        // An order that is not listed puts the moment of the read off until its end.
+        // An order that is missing from the response must have closed before the read took effect.
         for (final RecordedOrder order : ledger.orders(read.accountId()))
         {
             if (order.instrumentId == read.instrumentId() && order.placedSeq() <= earliestSeq &&

@@ -4,7 +4,7 @@ import io.lockstep.sbe.common.OrderStatus;
 import java.util.List;
 import java.util.Objects;
 
-/** An order as the events tell it: one report for each of its events. */
+/** An order's history, rebuilt from the events: one expected execution report per event. */
 final class RecordedOrder
 {
     static final long NEVER = Long.MAX_VALUE;
@@ -14,11 +14,14 @@ final class RecordedOrder
     final int instrumentId;
     final Timeline<StreamRecording.Report> reports = new Timeline<>();
     OrderTerms terms;
-    /** The client's id of its list, else the one that it was placed with. */
+    /** The client id of the order's list, or else the client order id with which it was placed. */
     String firstId;
-    /** 0 outside a list. */
+    /** 0 if the order is not in a list. */
     long listId;
-    /** Event by which its owner cancelled, replaced or renamed it. Then both rules let a new order have its id. */
+    /**
+     * The event in which the owner cancelled, replaced or renamed the order. After it, both client order id rules allow
+     * reuse of the id.
+     */
     long idFreedSeq = NEVER;
 
     RecordedOrder(final long orderId, final long accountId, final int instrumentId, final OrderTerms terms)
@@ -35,7 +38,10 @@ final class RecordedOrder
         return reports.last().facts();
     }
 
-    /** Correct the status of the last report: an order by quote quantity learns of its end after its last trade. */
+    /**
+     * Corrects the last report's status. Only the event after its last trade shows that an order by quote quantity is
+     * filled.
+     */
     void restate(final OrderStatus status)
     {
         final Timeline.Entry<StreamRecording.Report> last = reports.entries.remove(reports.entries.size() - 1);

@@ -3,16 +3,16 @@ package io.lockstep.deploy.checker;
 import java.util.List;
 
 /**
- * The bytes that a client signs. A copy is the same request again; a retry is a new one with the same actions.
+ * One signed request. A copy resends the same bytes; a retry is a new request with the same actions.
  *
- * @param hasBinanceRule whether its API key frees a client order id when the order closes.
- * @param timestampMs    by the client's clock.
- * @param actions        several for a batch, and for a cancel with a new order.
+ * @param hasBinanceRule true if its API key frees a client order id when the order closes.
+ * @param timestampMs from the client's skewed clock.
+ * @param actions more than one for a batch, and for a cancel with a new order.
  */
 record Request(
     long id, Way way, Kind kind, boolean hasBinanceRule, long timestampMs, List<Action> actions, Target target)
 {
-    /** How the request names the order or list that it changes or reads: by the exchange's id, unless that is 0. */
+    /** Identifies the order or list to change or read: by the exchange's id, or by the client id if that is 0. */
     record Target(long orderId, String clientId)
     {
         static final Target NONE = new Target(0, "");

@@ -8,14 +8,14 @@ import io.lockstep.client.TransferRequest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Sends a request with the method of the client library that an embedding program would call. */
+/** Maps a request to the {@link ExchangeClient} method that an application would call. */
 final class SbeCommands
 {
     private SbeCommands()
     {
     }
 
-    /** @return the correlation id; negative if it was not sent. */
+    /** Returns the correlation id; negative if the request was not sent. */
     static long send(final ExchangeClient client, final Request request)
     {
         final Action action = request.actions().get(0);
@@ -92,7 +92,9 @@ final class SbeCommands
         };
     }
 
-    /** @return true if the caller chooses the request time, and so can send a copy. Else only the library can. */
+    /**
+     * Returns true if the caller sets the request time and so can send an exact copy. Otherwise only the library can.
+     */
     static boolean canCopy(final Kind kind)
     {
         return Kind.DEPOSIT == kind || Kind.WITHDRAWAL == kind || Kind.HOLD == kind || Kind.TRANSFER == kind;

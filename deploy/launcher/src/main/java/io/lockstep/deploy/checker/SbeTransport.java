@@ -27,7 +27,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** Sessions of {@link ExchangeClient} with its default resends, one for each wrong clock. One thread polls them. */
+/**
+ * Sends requests over {@link ExchangeClient} sessions with default resends, one session per clock skew. One thread
+ * polls them all.
+ */
 final class SbeTransport implements Transport, AutoCloseable
 {
     private record Pending(
@@ -89,7 +92,7 @@ final class SbeTransport implements Transport, AutoCloseable
         }
     }
 
-    /** @return the copies that the library has sent by itself. Call after {@link #close}. */
+    /** The number of automatic resends by the client library. Call after {@link #close}. */
     long resendCount()
     {
         return sessionsByClockErrorMs.values().stream().mapToLong((session) -> session.client.resendCount()).sum();
@@ -113,7 +116,7 @@ final class SbeTransport implements Transport, AutoCloseable
     private final class Session implements ExchangeListener
     {
         private final ExchangeClient client;
-        /** A command whose outcome was unknown stays, because its answer may come late. */
+        /** By correlation id. A command stays here after an unknown outcome, because its response may still arrive. */
         private final Map<Long, Pending> sent = new HashMap<>();
 
         Session(final Instance instance, final long clockErrorMs)
@@ -129,7 +132,7 @@ final class SbeTransport implements Transport, AutoCloseable
                 .listener(this));
         }
 
-        /** @return false if it must be offered again. */
+        /** Returns false if the request must be offered again. */
         boolean offer(final Pending pending)
         {
             final long correlationId = SbeCommands.send(client, pending.request());

@@ -13,13 +13,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The things that one client does, in an order that follows from the seed. Used from one thread. */
+/** The scenarios that one client plays, shuffled by the seed. Single-threaded. */
 final class Scenarios
 {
     private static final long MID_PRICE = 100;
     private static final long WEALTH = 1_000_000_000;
     private static final int SCARCE_PRICE = 1_000;
-    /** Over HTTP each request under way takes a connection. */
+    /** Requests in flight per protocol. HTTP has few, because each takes a connection. */
     private static final Map<Way, Integer> PIPELINE_DEPTHS = Map.of(Way.HTTP, 4, Way.WEBSOCKET, 40, Way.SBE, 100);
     private static final long HEAL_AFTER_MS = 300;
     private static final List<Kind> ORDER_KINDS = List.of(
@@ -34,7 +34,7 @@ final class Scenarios
     private final Random random;
     private final List<Runnable> deck = new ArrayList<>();
     private int nextCard;
-    /** Rises, so that money left behind by an unknown outcome does not pay for the next request. */
+    /** Increases with each use, so that funds left by an unknown outcome cannot cover the next request. */
     private long scarceAmount;
 
     Scenarios(final Trader trader, final Markets markets, final int client, final Random random)
@@ -77,7 +77,7 @@ final class Scenarios
         trader.sendLateCopies();
     }
 
-    /** Leave no order that could change later. */
+    /** Cancels all orders, so that none can change after the run. */
     void closeOrders()
     {
         trader.prefer(Way.HTTP);
@@ -87,7 +87,10 @@ final class Scenarios
         }
     }
 
-    /** @return the update that a last deposit causes: a stream that has told it has told everything. */
+    /**
+     * Makes a final deposit as an end marker, and returns its expected stream message. A stream that has delivered it
+     * is complete.
+     */
     StreamRecording.BalanceUpdate markEnd()
     {
         trader.insist(Kind.DEPOSIT, money(BalanceReason.DEPOSIT, Markets.QUOTE, WEALTH + 1, trader.newId()));
@@ -159,12 +162,13 @@ final class Scenarios
         }
     }
 
-    /** Change an order that may trade meanwhile, then send the request that placed it again. */
+    /** Places an order, changes it while it may trade, and sometimes repeats either request. */
     private void placeAndChange(final Kind kind)
     {
         if ((Kind.AMEND_AND_RENAME == kind || Kind.MOVE == kind) && Trader.clockErrorMs(accountId) < 0)
         {
-            // An order with the gateway's time would make the move stale, and after a rename all orders over SBE.
+            // Use SBE for a client whose clock is behind. An order stamped with the gateway's time would make the later
+            // move stale, and after a rename every later order over SBE.
             trader.prefer(Way.SBE);
         }
         final int market = markets.shared();
@@ -219,12 +223,12 @@ final class Scenarios
         final Request request =
             trader.request(Kind.CANCEL_ALL, Request.Target.NONE, new Action.CancelAll(accountId, markets.shared()));
         trader.ask(request);
-        // A copy must spare this one.
+        // A copy of the cancel-all must not cancel this later order.
         place(Kind.LIMIT, markets.shared(), terms(Kind.LIMIT));
         sometimesRepeat(request);
     }
 
-    /** Give one id to an order that ends, to the same order again, and to another. */
+    /** Uses one client order id three times: for an order that closes, for a retry of it, and for a different order. */
     private void reuseId()
     {
         final int market = markets.shared();
@@ -238,11 +242,11 @@ final class Scenarios
         trader.ask(cancel);
         trader.await(trader.retry(first));
         place(Kind.LIMIT, market, OrderTerms.limit(trader.reuse(id), terms.side(), away(terms.side(), 7), quantity()));
-        // Neither may touch the order that has the id now.
+        // Neither copy may affect the order that now has the id.
         trader.await(trader.copy(random.nextBoolean() ? cancel : first));
     }
 
-    /** Replace an order by one with the same id that fills in part, then send the same bytes again. */
+    /** Replaces an order with one that has the same client order id and fills partly, then resends the same bytes. */
     private void replaceUnderOwnId()
     {
         final int market = markets.own(client);
@@ -257,7 +261,10 @@ final class Scenarios
         clear(market);
     }
 
-    /** The rest of the budget affords a lot at the last price but none at the next, so no trade ends the order. */
+    /**
+     * Places a market order by quote quantity whose remainder affords a lot at the last price but none at the next. The
+     * order thus closes without a final trade.
+     */
     private void spendBudget()
     {
         final int market = markets.own(client);
@@ -327,14 +334,20 @@ final class Scenarios
         askTooEarly(random.nextBoolean(), true);
     }
 
-    /** Do so while answers are held back, so that the only copies are those of the exchange's own parts. */
+    /**
+     * Plays {@code askTooEarly} without client copies. It runs while the cluster is stalled, so any duplicate comes
+     * from a resend inside the exchange.
+     */
     void askTooEarlyOnce(final Way way, final boolean isOrder)
     {
         trader.prefer(way);
         askTooEarly(isOrder, false);
     }
 
-    /** Withdraw or sell what the account lacks, and deposit it a moment later. */
+    /**
+     * Withdraws or sells an asset that the account lacks, and deposits it shortly after. A copy of the rejected request
+     * must not succeed then.
+     */
     private void askTooEarly(final boolean isOrder, final boolean sendsCopy)
     {
         final long amount = ++scarceAmount;
@@ -420,7 +433,7 @@ final class Scenarios
         return 3 + random.nextInt(30);
     }
 
-    /** @return a price so many ticks from the middle, on the side where such an order rests. */
+    /** Returns the price that is {@code ticks} from the mid price, on the passive side for this order. */
     private static long away(final Side side, final int ticks)
     {
         return Side.BUY == side ? MID_PRICE - ticks : MID_PRICE + ticks;

@@ -13,13 +13,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Between its start and its end a stream has every report once, in order, and true. */
+/**
+ * Checks a user data stream: between its start and end it must deliver every report exactly once, in order, and as the
+ * events record it.
+ */
 final class StreamJudge
 {
     private final StreamRecording stream;
     private final EventLedger ledger;
     private final Consumer<Finding> findings;
-    /** The span of events that the stream must cover. */
+    /** The range of event sequence numbers that the stream must cover. */
     private long fromSeq = Long.MAX_VALUE;
     private long toSeq;
 
@@ -30,7 +33,7 @@ final class StreamJudge
         this.findings = findings;
     }
 
-    /** @param applied the account's successes. */
+    /** @param applied the account's successful claims. */
     void judge(final List<Claim> applied)
     {
         findSpan(applied);
@@ -59,7 +62,7 @@ final class StreamJudge
     {
         if (!stream.reports.isEmpty())
         {
-            // A connection may break between two reports of one event.
+            // Exclude the last event: the connection may have broken between two of its reports.
             fromSeq = stream.reports.get(0).eventSeq();
             toSeq = stream.reports.get(stream.reports.size() - 1).eventSeq() - 1;
         }
@@ -107,7 +110,7 @@ final class StreamJudge
         {
             broken.add(Finding.Rule.WRONG_MESSAGE);
         }
-        // The events give every other order a quantity, which was compared above.
+        // Only for orders by quote quantity. Other orders' quantities were compared with the events above.
         if (0 == order.terms.quantity() &&
             told.stream().map((report) -> report.facts().quantity()).distinct().count() > 1)
         {
@@ -126,7 +129,7 @@ final class StreamJudge
         for (final int assetId : List.of(Markets.BASE, Markets.QUOTE, Markets.SCARCE))
         {
             final List<Timeline.Entry<Balance>> entries = ledger.balances(stream.accountId, assetId).entries;
-            // A command is told by its last value, and need not be if it leaves the balance as it was.
+            // The stream reports only a command's final balance, and may omit it if it is unchanged.
             final List<Timeline.Entry<Balance>> changes = new ArrayList<>();
             for (int i = 0; i < entries.size(); i++)
             {
@@ -155,7 +158,10 @@ final class StreamJudge
         judgeSeries("balanceUpdate", ledger.updates(stream.accountId).entries, stream.updates);
     }
 
-    /** These messages have no sequence number. They must be a run of the recorded values that has all in the span. */
+    /**
+     * Checks messages that have no sequence number. They must be a contiguous run of the recorded values, and include
+     * every value in the required range.
+     */
     private <T> void judgeSeries(final String name, final List<Timeline.Entry<T>> entries, final List<T> told)
     {
         final List<T> due = entries.stream().filter((entry) -> covers(entry.command()))

@@ -3,10 +3,13 @@ package io.lockstep.deploy.checker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The messages of one subscription to an account's stream. One thread writes it; others read it after its end. */
+/**
+ * The messages received on one subscription to a user data stream. One thread writes it; others read it after the
+ * subscription ends.
+ */
 final class StreamRecording
 {
-    /** @param fill null unless the report tells a trade. */
+    /** An execution report. {@code fill} is null unless it reports a trade. */
     record Report(long eventSeq, String executionType, OrderFacts facts, Fill fill)
     {
     }
@@ -26,7 +29,7 @@ final class StreamRecording
     final List<ListStatus> lists = new ArrayList<>();
     /** When the subscription was confirmed. */
     volatile long subscribedNs = Long.MAX_VALUE;
-    /** True if it lasted until the account's last order was reported, or should have been. */
+    /** True if the connection stayed open until the end of the run, so that no report may be missing. */
     volatile boolean isUnbroken;
 
     StreamRecording(final long accountId)

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Counts what a run did and found. Thread-safe. */
+/** Counts a run's requests, faults and findings, and reports gaps in their coverage. Thread-safe. */
 final class Tally
 {
-    /** What clients do besides sending each request once, and what becomes of their requests. */
+    /** Counters for repeated requests, outcomes and stream messages. */
     enum Note
     {
         COPIES, RETRIES, SBE_RESENDS, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
@@ -43,7 +43,7 @@ final class Tally
         other.counts.forEach(this::add);
     }
 
-    /** Count a request that has left its client. */
+    /** Counts a request that was actually sent. */
     synchronized void onAnswer(final Request request, final Verdict verdict)
     {
         add(request.way(), 1);
@@ -69,17 +69,17 @@ final class Tally
         return sum(Way.values());
     }
 
-    /** @return the kinds of requests that have not succeeded over one of their ways. */
+    /** Returns the combinations of request kind and protocol that have not succeeded yet. */
     synchronized List<String> missingRequests()
     {
         return Arrays.stream(Kind.values()).flatMap((kind) -> kind.ways().stream().map((way) -> new Route(kind, way)))
             .filter((route) -> !succeeded.contains(route)).map(Route::toString).toList();
     }
 
-    /** @return all that a run must have, and this one has not. */
+    /** Returns the required requests, faults and outcomes that this run has not covered. */
     List<String> missing()
     {
-        // Whether a fault meets a request at the right moment is chance.
+        // Unknown outcomes are not required: they depend on the timing of a fault.
         final Set<Note> due = EnumSet.complementOf(EnumSet.of(Note.UNKNOWN_OUTCOMES));
         return Stream.concat(missingRequests().stream(), Stream.concat(Stream.of(Fault.values()), due.stream())
             .filter((key) -> 0 == sum(key)).map(Tally::name)).toList();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The successive values of an order or a balance. Clients may see only those with which a command ends. */
+/** The successive values of an order or a balance. Only a command's final value may be visible to clients. */
 final class Timeline<T>
 {
     record Entry<T>(Command command, T value)
@@ -23,7 +23,7 @@ final class Timeline<T>
         return entries.get(entries.size() - 1).value();
     }
 
-    /** @return the index of the value that held after the command; 0 if there was none yet. */
+    /** Returns the index of the value after this command; 0 if the timeline begins later. */
     int indexAt(final long commandSeq)
     {
         int low = 0;
@@ -43,7 +43,7 @@ final class Timeline<T>
         return low;
     }
 
-    /** @return true if a matching value held after that command, or after a later one. */
+    /** Returns true if the value after this command, or after any later command, matches. */
     boolean heldSince(final long commandSeq, final Predicate<T> matcher)
     {
         for (int i = indexAt(commandSeq); i < entries.size(); i++)

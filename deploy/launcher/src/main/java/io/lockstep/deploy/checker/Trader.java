@@ -16,12 +16,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The client of one account. It has a wrong clock, sends copies and retries of its requests, and records every answer.
- * Used from one thread.
+ * The client of one account. It has a skewed clock, sends copies and retries of its requests, and records every
+ * response. Single-threaded.
  */
 final class Trader
 {
-    /** The gateway accepts a timestamp that is less than a second ahead, or within the receive window. */
+    /** Clock skews that the gateway still accepts: less than a second ahead, or behind within the receive window. */
     static final List<Long> CLOCK_ERRORS_MS = List.of(0L, 900L, -20_000L);
 
     private static final int MAX_TRIES = 4;
@@ -81,7 +81,7 @@ final class Trader
         return id;
     }
 
-    /** Use this way in from now on, for the kinds of requests that it offers. */
+    /** Uses this protocol from now on for every kind of request that it supports. */
     void prefer(final Way way)
     {
         preferredWay = way;
@@ -96,14 +96,14 @@ final class Trader
     {
         final List<Way> ways = kind.ways();
         final Way way = ways.contains(preferredWay) ? preferredWay : ways.get(random.nextInt(Math.min(2, ways.size())));
-        // Two requests with one timestamp could be the same bytes.
+        // Keep timestamps unique, or two different requests could have identical bytes.
         lastTimestampMs = Math.max(lastTimestampMs + 1, System.currentTimeMillis() + clockErrorMs(accountId));
         final boolean isOrder = way.isGateway() && actions[0] instanceof Action.InMarket;
         return new Request(
             history.nextRequestId(), way, kind, hasBinanceRule && isOrder, lastTimestampMs, List.of(actions), target);
     }
 
-    /** Send one copy without waiting. */
+    /** Sends the request once, asynchronously. */
     CompletableFuture<Verdict> send(final Request request)
     {
         return send(request, null);
@@ -130,7 +130,7 @@ final class Trader
         return answer;
     }
 
-    /** @return null if there is no answer in time. */
+    /** Returns null on timeout. */
     static Verdict poll(final CompletableFuture<Verdict> answer, final long timeoutMs)
     {
         try
@@ -161,21 +161,21 @@ final class Trader
         return verdict;
     }
 
-    /** Send the same bytes again. Where the client library sets the request time, it is a retry. */
+    /** Resends the same bytes. Falls back to a retry where the client library sets the request time. */
     CompletableFuture<Verdict> copy(final Request request)
     {
         return Way.SBE != request.way() || SbeCommands.canCopy(request.kind()) ?
             send(request, Tally.Note.COPIES) : retry(request);
     }
 
-    /** Ask for the same with a new timestamp. */
+    /** Sends the same actions with a new timestamp. */
     CompletableFuture<Verdict> retry(final Request request)
     {
         return send(request(request.kind(), request.target(), request.actions().toArray(Action[]::new)),
             Tally.Note.RETRIES);
     }
 
-    /** Send a request as a careless client does: perhaps twice, and again if it is not decided. */
+    /** Sends a request like a careless client: sometimes twice, and again while the outcome is undecided. */
     Verdict ask(final Request request)
     {
         final int dice = request.kind().isRead() ? -1 : random.nextInt(100);
@@ -185,7 +185,7 @@ final class Trader
             await(copy(request));
         }
         Verdict verdict = await(first);
-        // A request that did not leave is given up, so that the client turns to a way in that works.
+        // Abandon a request that could not be sent, so that the client moves on to a working protocol.
         for (int i = 1; i < MAX_TRIES && !verdict.isDecided() && Verdict.Outcome.NOT_SENT != verdict.outcome(); i++)
         {
             verdict = await(random.nextBoolean() ? copy(request) : retry(request));
@@ -205,7 +205,7 @@ final class Trader
         return verdict;
     }
 
-    /** Send a request until it succeeds. Its action must be idempotent. */
+    /** Retries until the request succeeds. The action must be idempotent. */
     void insist(final Kind kind, final Action action)
     {
         if (!Await.until(Await.PATIENCE_MS, () -> await(send(request(kind, Request.Target.NONE, action))).isSuccess()))
@@ -214,14 +214,14 @@ final class Trader
         }
     }
 
-    /** Send a request from a clock that is too far ahead for both gateway and cluster. */
+    /** Sends a request whose timestamp is too far ahead for both the gateway and the cluster. */
     void askOutsideWindow(final Request request)
     {
         await(send(new Request(request.id(), request.way(), request.kind(), request.hasBinanceRule(),
             request.timestampMs() + OUTSIDE_WINDOW_MS, request.actions(), request.target())));
     }
 
-    /** Send copies of requests that many others have followed. */
+    /** Sends delayed copies of old requests. */
     void sendLateCopies()
     {
         while (toCopyLater.size() > LATE_COPIES)

@@ -2,19 +2,22 @@ package io.lockstep.deploy.checker;
 
 import java.util.List;
 
-/** Carries requests over one way in. Thread-safe. */
+/** Sends the checker's requests over one protocol. Thread-safe. */
 interface Transport
 {
-    /** Receives the answer to one copy of a request, on any thread. */
+    /** Receives the response to one attempt, on any thread. */
     interface AnswerHandler
     {
-        /** @param text of the answer as it came, for the history file. */
+        /** @param text the raw response, for the history file. */
         void onAnswer(List<Verdict> verdicts, String text);
     }
 
-    /** How long a client waits for an answer before it takes the outcome for unknown. */
+    /** The response timeout, after which the outcome counts as unknown. */
     int TIMEOUT_MS = 60_000;
 
-    /** Send without waiting. Each request is answered; an unknown outcome may be followed by the late answer. */
+    /**
+     * Sends asynchronously. The handler is always called, and may be called again if a response arrives after an
+     * unknown outcome.
+     */
     void send(Request request, AnswerHandler handler);
 }

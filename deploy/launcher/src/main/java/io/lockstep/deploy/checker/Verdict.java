@@ -4,12 +4,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The part of an answer that concerns one action. A number that the answer lacks is 0.
+ * The part of a response that concerns one action. An absent number is 0.
  *
- * @param detail   the code of a reject; the state of a withdrawal.
- * @param orderId  of an order that the action placed or changed.
- * @param affected count of the orders that a mass cancel ended.
- * @param fills    of the first order; null if the answer lists none.
+ * @param detail the reject code, or the status of a withdrawal.
+ * @param orderId of an order that the action placed or changed.
+ * @param affected number of orders that a mass cancel closed.
+ * @param fills of the first order; null if the response lists none.
  */
 record Verdict(
     Outcome outcome,
@@ -28,9 +28,11 @@ record Verdict(
         SUCCESS,
         /** No copy of the request was or will be applied. */
         REJECT,
-        /** Busy, or outside the time window: this copy was not applied, and another may be. */
+        /**
+         * The exchange was busy or the timestamp was outside its window. This copy was not applied, but another may be.
+         */
         TURNED_AWAY,
-        /** No connection: the request did not leave the client. */
+        /** There was no connection, so the request never left the client. */
         NOT_SENT,
         UNKNOWN
     }
@@ -40,7 +42,7 @@ record Verdict(
         return new Verdict(outcome, detail, false, 0, 0, 0, 0, List.of(), null, List.of());
     }
 
-    /** @return the verdict on every action of the request. */
+    /** Returns the same outcome for every action of the request. */
     static List<Verdict> onAll(final Request request, final Outcome outcome, final String detail)
     {
         return Collections.nCopies(request.actions().size(), of(outcome, detail));

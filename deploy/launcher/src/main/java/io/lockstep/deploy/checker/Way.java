@@ -1,6 +1,6 @@
 package io.lockstep.deploy.checker;
 
-/** A way into the exchange. */
+/** The protocols over which a client reaches the exchange. */
 enum Way
 {
     HTTP, WEBSOCKET, SBE, KAFKA;

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 
-/** One account's connection to the WebSocket API, which carries its requests and perhaps its stream. */
+/**
+ * One account's connection to the WebSocket API. It carries the account's requests and, optionally, its user data
+ * stream.
+ */
 final class WebSocketTransport implements Transport
 {
     private record Pending(Request request, AnswerHandler handler)
@@ -46,7 +49,7 @@ final class WebSocketTransport implements Transport
         this.history = history;
     }
 
-    /** @return true if there is a connection, perhaps a new one. */
+    /** Reconnects if necessary, and returns true if connected. */
     synchronized boolean connect()
     {
         if (null != session && !session.isBroken)
@@ -97,8 +100,8 @@ final class WebSocketTransport implements Transport
     }
 
     /**
-     * Wait until the stream has told the account's last balance update, which is the last message of all, and end it.
-     * A stream that does not tell it has fallen silent, which the judge finds.
+     * Waits for the balance update that marks the end of the stream, then closes the connection. If the marker never
+     * arrives, the checker reports the missing messages.
      */
     void finish(final StreamRecording.BalanceUpdate last)
     {
@@ -125,7 +128,7 @@ final class WebSocketTransport implements Transport
         private final StringBuilder message = new StringBuilder();
         private volatile WebSocket socket;
         private volatile boolean isBroken;
-        /** The last update that its position has followed. */
+        /** The latest balance update whose outboundAccountPosition has also arrived. */
         private volatile StreamRecording.BalanceUpdate lastCompleteUpdate;
 
         void send(final long id, final GatewayCall call)

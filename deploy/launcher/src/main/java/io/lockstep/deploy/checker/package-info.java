@@ -1,4 +1,5 @@
 /**
- * {@code chaos clients}: records every answer and stream message under faults, and checks them against the events.
+ * {@code chaos clients}: records every response and stream message under faults, and checks this history against the
+ * events.
  */
 package io.lockstep.deploy.checker;

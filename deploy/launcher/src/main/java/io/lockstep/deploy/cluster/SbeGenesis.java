@@ -8,8 +8,8 @@ import io.lockstep.sbe.FeatureLevel;
 import java.util.Map;
 
 /**
- * Sends the Genesis command to a cluster that has no event yet. Repeating it is harmless: the cluster knows its chain
- * id. An older cluster is told to take the commands of this release, which all nodes of an instance run.
+ * Sends Genesis to a cluster that has no event yet. The command is idempotent for one chain id. A cluster with events
+ * is raised to the latest feature level instead, which is safe because all nodes of an instance run this release.
  */
 public final class SbeGenesis implements ChainGenesis
 {

@@ -1,4 +1,2 @@
-/**
- * Speaks SBE with the cluster, for tools.
- */
+/** Connects the launcher's commands to an instance's cluster over SBE. */
 package io.lockstep.deploy.cluster;

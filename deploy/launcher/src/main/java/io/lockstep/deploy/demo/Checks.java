@@ -10,20 +10,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Counts and prints what was asserted: {@code ok  …} or {@code FAIL …} a line. A failed check is counted and the step
- * goes on; a step that cannot go on ends the demonstration. Used from one thread.
+ * Counts assertions and prints each as an {@code ok} or {@code FAIL} line. A failed assertion does not end its step; an
+ * exception does, and all later steps are skipped. Single-threaded.
  */
 public final class Checks
 {
-    /** A part of the demonstration. */
+    /** A named group of assertions. */
     @FunctionalInterface
     public interface Step
     {
-        /**
-         * Do it.
-         *
-         * @throws Exception when it cannot go on.
-         */
+        /** Runs the step. An exception counts as a failure and skips all later steps. */
         void run() throws Exception;
     }
 
@@ -34,30 +30,19 @@ public final class Checks
     private int failed;
     private boolean broken;
 
-    /**
-     * @param out to which the lines go.
-     */
     public Checks(final PrintStream out)
     {
         this(out, Await.PATIENCE_MS);
     }
 
-    /**
-     * @param out        to which the lines go.
-     * @param patienceMs how long to wait for what comes by itself.
-     */
+    /** @param patienceMs timeout of {@link #eventually}. */
     public Checks(final PrintStream out, final long patienceMs)
     {
         this.out = out;
         this.patienceMs = patienceMs;
     }
 
-    /**
-     * Run a part, unless an earlier one could not be finished.
-     *
-     * @param name of it, a sentence.
-     * @param step to run.
-     */
+    /** Runs a step, unless an earlier step threw an exception. */
     public void step(final String name, final Step step)
     {
         if (broken)
@@ -81,13 +66,7 @@ public final class Checks
         out.flush();
     }
 
-    /**
-     * Assert that two values are equal.
-     *
-     * @param what     is compared.
-     * @param expected value.
-     * @param actual   value.
-     */
+    /** Asserts that two values are equal. Numbers are compared by their text, so an Integer can equal a Long. */
     public void equal(final String what, final Object expected, final Object actual)
     {
         final boolean same = expected instanceof Number && actual instanceof Number ?
@@ -95,24 +74,17 @@ public final class Checks
         report(same, what + (same ? " = " + actual : ": expected " + expected + " but got " + actual));
     }
 
-    /**
-     * Assert that something holds.
-     *
-     * @param what    holds.
-     * @param holds   if it does.
-     * @param details shown when it does not.
-     */
+    /** Asserts a condition, and prints {@code details} if it is false. */
     public void that(final String what, final boolean holds, final String details)
     {
         report(holds, holds ? what : what + ": " + details);
     }
 
     /**
-     * Assert that something comes to hold, however long a busy machine takes.
+     * Polls until a condition holds, and fails at the timeout.
      *
-     * @param what    comes to hold.
-     * @param problem what is still in the way; empty when nothing is.
-     * @return true if it came to hold.
+     * @param problem returns the reason why the condition does not hold yet; empty once it does.
+     * @return true if the condition held in time.
      */
     public boolean eventually(final String what, final Supplier<String> problem)
     {
@@ -131,11 +103,7 @@ public final class Checks
         return held;
     }
 
-    /**
-     * Print something that is no assertion.
-     *
-     * @param text of the line.
-     */
+    /** Prints a line that is not an assertion. */
     public void note(final String text)
     {
         out.println("     " + text);
@@ -156,11 +124,7 @@ public final class Checks
         out.flush();
     }
 
-    /**
-     * Print the result.
-     *
-     * @return true if everything was run and nothing failed.
-     */
+    /** Prints the totals, and returns {@link #allPassed()}. */
     public boolean summary()
     {
         out.println();
@@ -170,9 +134,7 @@ public final class Checks
         return allPassed();
     }
 
-    /**
-     * @return true if nothing failed so far.
-     */
+    /** Returns true if at least one assertion ran and none failed. */
     public boolean allPassed()
     {
         return 0 == failed && 0 < passed;

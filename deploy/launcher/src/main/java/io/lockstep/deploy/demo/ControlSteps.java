@@ -6,8 +6,8 @@ import io.lockstep.deploy.parts.Json;
 import java.util.List;
 
 /**
- * What an administrator and a cashier do to the market of {@link OrderSteps} and to its users, over HTTP. Used from one
- * thread.
+ * Demo steps of the administrator and the cashier, over HTTP: trading halt, auction, kill switch and two-phase
+ * withdrawal. They use the market and users of {@link OrderSteps}. Single-threaded.
  */
 final class ControlSteps
 {
@@ -33,7 +33,7 @@ final class ControlSteps
         final Object bid = cat.places("NEW 0", buy("0.1", "1900"));
         checks.equal("all markets are halted, exchangeInfo says", "200 HALT",
             market.administer("trading-halt", "reason", "demonstration").code() + " " + shownStatus());
-        // The steps after this one trade there.
+        // Later steps trade in this market.
         checks.equal("the market of bitcoin opens again", 200, market.administer(
             "instrument-status", "symbol", Market.SYMBOL, "instrumentStatus", "TRADING").code());
         cat.places("400 INSTRUMENT_NOT_TRADING", buy("0.1", "1900"));
@@ -45,7 +45,7 @@ final class ControlSteps
         cat.places("400 INSTRUMENT_NOT_TRADING", buy("0.1", "1900"));
         ann.places("NEW 0", "side", "BUY", "type", "LIMIT_MAKER", "quantity", "0.1", "price", "1900");
 
-        // An auction: the book is crossed until the market opens; both sides then pay what makers pay.
+        // An opening auction: the book stays crossed until trading opens, and both sides then pay the maker fee.
         becomes("PRE_OPEN", "HALT");
         final Object collected = cat.places("NEW 0", buy("0.5", "2005"));
         checks.equal("bids and asks", "[2005.00 0.5000, 1900.00 0.1000] [2005.00 0.1000]", market.book(Trader.SYMBOL));

@@ -7,20 +7,14 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SystemStatus;
 import java.util.TreeSet;
 
-/**
- * The users' own step test from end to end, on an instance of its own that starts empty. Used from one thread.
- */
+/** The {@code demo} command's end-to-end scenario, on a dedicated instance that starts empty. Single-threaded. */
 public final class Demo
 {
     private final Checks checks;
     private final Instance instance;
     private final LocalExchange exchange;
 
-    /**
-     * @param checks   that count.
-     * @param instance which must be empty.
-     * @param exchange that runs it.
-     */
+    /** @param instance must be empty. */
     public Demo(final Checks checks, final Instance instance, final LocalExchange exchange)
     {
         this.checks = checks;
@@ -28,11 +22,7 @@ public final class Demo
         this.exchange = exchange;
     }
 
-    /**
-     * Run it. Leaves the exchange running, so that its caller can keep or stop it.
-     *
-     * @param settings of the instance.
-     */
+    /** Runs all steps. The exchange stays up, so that the caller can keep or stop it. */
     public void run(final InstanceSettings settings)
     {
         checks.step("Start Cassandra, Kafka, three nodes, bridge and gateway", () ->

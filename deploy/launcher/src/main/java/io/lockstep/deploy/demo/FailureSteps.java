@@ -21,7 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Killing the bridge, killing the leader, bringing it back, stopping and starting everything. Used from one thread.
+ * Demo steps that inject failures: kill the bridge, kill and restart the leader, restart the whole exchange.
+ * Single-threaded.
  */
 final class FailureSteps
 {
@@ -61,7 +62,9 @@ final class FailureSteps
         }
     }
 
-    /** As it is killed it has a part of the first orders in one store, less in the other, and the rest before it. */
+    /**
+     * Kills the bridge under load, when Kafka and the CQL store hold different prefixes of the first batch of orders.
+     */
     void killTheBridge()
     {
         try (BlockingClient buyer = new BlockingClient(world.instance(), "trader-1002"))
@@ -143,7 +146,8 @@ final class FailureSteps
         world.exchange().up(new TreeSet<>(world.instance().processNames()));
         for (int i = 0; i < world.nodeCount(); i++)
         {
-            // The hashes taken before the snapshot would have been taken again.
+            // A node that replayed the log instead of loading the snapshot would have counted the earlier state hash
+            // commands.
             checks.equal("state hashes that node " + i + " replayed", 0, world.nodes().of(i).get("stateHashCount"));
         }
         checks.equal("state hash after the restart", stateHash, world.agreedStateHash());

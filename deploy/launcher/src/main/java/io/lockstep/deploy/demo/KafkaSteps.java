@@ -12,11 +12,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Asks for deposits and withdrawals in Kafka, as another system of the venue would. Used from one thread.
+ * Demo steps that request deposits and withdrawals through the topic {@code balance.operations}, as a payment system
+ * would. Single-threaded.
  */
 final class KafkaSteps
 {
-    /** Deposits that the exchange has applied after {@link #payInAndOut()}. */
+    /** Deposits that {@link #payInAndOut()} applies. */
     static final int DEPOSITS = 1;
 
     private final World world;
@@ -28,7 +29,7 @@ final class KafkaSteps
         this.checks = world.checks();
     }
 
-    /** In the end 1001 has what it had before. */
+    /** Leaves the balance of account 1001 unchanged. */
     void payInAndOut() throws Exception
     {
         final long before = world.market().balance(Market.SELLER, Market.BTC)[0];
@@ -66,7 +67,7 @@ final class KafkaSteps
         }
     }
 
-    /** The answers, in the order of the records. */
+    /** Returns the result codes, ordered by the offset of their request. */
     private List<String> codes()
     {
         final Map<Long, String> codes = new TreeMap<>();

@@ -10,12 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The exchange of an instance on this machine. Used from one thread.
- *
- * @param instance that runs.
- * @param exchange that knows its processes.
- */
+/** The smoke test's view of an instance on this machine. Single-threaded. */
 public record LocalSite(Instance instance, LocalExchange exchange) implements Site
 {
     private static final String KEYSPACE = "trading";

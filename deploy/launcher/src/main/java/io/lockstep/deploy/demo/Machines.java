@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An exchange on several machines, seen from one of them. Used from one thread.
+ * The smoke test's view of an exchange that runs on other machines. Single-threaded.
  *
- * @param gateway   where it answers.
- * @param processes address of each node and of the bridge, host:port.
- * @param keys      folder with the keys of an administrator and a cashier.
+ * @param gateway base URL of the gateway.
+ * @param processes {@code host:port} of the status server of each node and of the bridge.
+ * @param keys directory with the administrator's and the cashier's API key files.
  */
 public record Machines(URI gateway, List<String> processes, Path keys) implements Site
 {
@@ -50,7 +50,7 @@ public record Machines(URI gateway, List<String> processes, Path keys) implement
             .collect(Collectors.joining(", "));
     }
 
-    /** The stores have passwords that this machine need not know, so the bridge is asked. */
+    /** Checks the bridge's sink positions, so that this machine needs no credentials for the stores. */
     @Override
     public void checkStored(final Checks checks, final Trade trade)
     {

@@ -12,17 +12,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the demonstration does over HTTP, in the words of trading: two users, one instrument. Used from one thread.
+ * The demo's accounts and assets, and the gateway requests that trade, administer and move funds for them.
+ * Single-threaded.
  */
 final class Market
 {
     static final long SELLER = 1001;
     static final long BUYER = 1002;
-    /** Three more, who trade ether. */
+    /** ANN, BEN and CAT trade in the ETH market. */
     static final long ANN = 1003;
     static final long BEN = 1004;
     static final long CAT = 1005;
-    /** Takes the fees; exists from the beginning. */
+    /** The account that receives fees. Genesis creates it. */
     static final long REVENUE = 1;
     static final int BTC = 1;
     static final int USDT = 2;
@@ -68,7 +69,7 @@ final class Market
         return http.signed(admin, "POST", "/api/v1/admin/" + what, query);
     }
 
-    /** A key of the user's own, as an administrator makes it. */
+    /** Creates a trading API key for the account, and keeps it for later requests. */
     void createKey(final long accountId)
     {
         final Reply reply =
@@ -93,7 +94,7 @@ final class Market
             "request_id", requestId, "user_id", accountId, "asset", code(asset), "amount", amount);
     }
 
-    /** Send fields to the cashier's desk: name, value, name, value. */
+    /** Posts to a cashier's route. {@code fields} alternates names and values. */
     Reply cashier(final String what, final Object... fields)
     {
         final Map<String, Object> body = new LinkedHashMap<>();
@@ -112,7 +113,7 @@ final class Market
             "newClientOrderId", clientOrderId);
     }
 
-    /** The same order again until there is an answer: the client order id makes that safe. */
+    /** Retries after a connection failure or a 5xx status. The client order id makes the order idempotent. */
     Reply limitUntilAnswered(
         final long accountId, final String clientOrderId, final String side, final String quantity, final String price)
     {
@@ -137,7 +138,7 @@ final class Market
             "orderId", String.valueOf(orderId));
     }
 
-    /** Bids and asks, best first: price and quantity of each level. */
+    /** Returns bids and asks as text, best first, with the price and quantity of each level. */
     String book(final String symbol)
     {
         final Map<String, Object> depth = http.open("/api/v3/depth", "symbol", symbol).json();
@@ -149,7 +150,7 @@ final class Market
         return asList(side).stream().map((level) -> asList(level).get(0) + " " + asList(level).get(1)).toList();
     }
 
-    /** All accounts that have a key of their own. */
+    /** The accounts for which {@link #createKey} was called. */
     Set<Long> accountIds()
     {
         return traders.keySet();
@@ -165,11 +166,7 @@ final class Market
         return http.signed(trader(accountId), "GET", "/api/v3/account").json();
     }
 
-    /**
-     * Balance of a user in minor units, as the gateway tells it.
-     *
-     * @return available and held; null if there is no answer.
-     */
+    /** Returns {available, held} in minor units, as the gateway reports them; null if the response lacks the asset. */
     long[] balance(final long accountId, final int asset)
     {
         for (final Object each : asList(account(accountId).get("balances")))

@@ -11,17 +11,17 @@ import static io.lockstep.deploy.demo.Market.ETH;
 import static io.lockstep.deploy.demo.Market.USDT;
 
 /**
- * Every kind of order and of change to one, over HTTP, on a market of its own with three users of its own. Makers pay
- * 10 basis points, takers 20; what each user has is computed by hand. Used from one thread.
+ * Demo steps for every order type and amendment, over HTTP, in a separate market with three users. Makers pay 10 basis
+ * points and takers 20; the expected balances were computed by hand. Single-threaded.
  */
 final class OrderSteps
 {
-    /** Fills in all steps of this class and of {@link ControlSteps}. */
+    /** Trades in all steps of this class and of {@link ControlSteps}. */
     static final int TRADES = 9;
-    /** Three assets for three users. */
+    /** Three assets for each of three users. */
     static final int DEPOSITS = 9;
 
-    /** Each of the three begins with these. */
+    /** Each user's initial deposits, by asset id. */
     private static final Map<Integer, String> FUNDS =
         new TreeMap<>(Map.of(BTC, "10000", USDT, "1000000", ETH, "100000"));
     private static final long EXPIRY_MS = 2_000;

@@ -4,46 +4,24 @@ import io.lockstep.deploy.demo.HttpApi.Key;
 import io.lockstep.deploy.parts.StatusPage;
 import java.util.Map;
 
-/**
- * An exchange that is checked, wherever its processes run. Used from one thread.
- */
+/** The exchange under a smoke test, local or remote. Single-threaded. */
 public interface Site
 {
-    /**
-     * @return the gateway.
-     */
     HttpApi http();
 
-    /**
-     * @param permission ADMIN or CASHIER.
-     * @return a key with it.
-     */
+    /** Returns an API key with this permission: ADMIN or CASHIER. */
     Key key(String permission);
 
-    /**
-     * @param path of a page that every process has.
-     * @return its answers, by the process's name.
-     */
+    /** Requests a status page from every process, and returns the responses by process name. */
     Map<String, StatusPage.Answer> pages(String path);
 
-    /**
-     * @return what is not ready, and why; empty if everything is.
-     */
+    /** Returns the processes that are not ready, with reasons; empty if all are ready. */
     String notReady();
 
-    /**
-     * Check that a trade has been stored.
-     *
-     * @param checks that count.
-     * @param trade  which.
-     */
+    /** Asserts that the trade has reached the stores. */
     void checkStored(Checks checks, Trade trade);
 
-    /**
-     * @param id     of a trade.
-     * @param buyer  account.
-     * @param seller account.
-     */
+    /** A trade's id, with the buyer's and the seller's account id. */
     record Trade(Object id, long buyer, long seller)
     {
     }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks a running exchange without touching anybody's market or money: it has a market and two accounts of its own,
- * which are empty again afterwards. Used from one thread.
+ * The smoke test of a running exchange. It touches no user's market or funds: it trades in its own market between two
+ * accounts of its own, and empties them afterwards. Single-threaded.
  */
 public final class Smoke
 {
     private static final String COIN = "SMOKEA";
     private static final String MONEY = "SMOKEB";
     private static final String SYMBOL = COIN + '_' + MONEY;
-    /** The highest ids there are, so that no venue comes to them by counting. */
+    /** The highest valid ids, so that they do not collide with ids that a venue assigns in sequence. */
     private static final int INSTRUMENT = 4096;
     private static final int MONEY_ASSET = 4096;
     private static final int COIN_ASSET = 4095;
@@ -27,10 +27,6 @@ public final class Smoke
     private final Market desk;
     private final String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
 
-    /**
-     * @param checks that count.
-     * @param site   that is checked.
-     */
     public Smoke(final Checks checks, final Site site)
     {
         this.checks = checks;
@@ -38,7 +34,6 @@ public final class Smoke
         desk = new Market(site.http(), site.key("ADMIN"), site.key("CASHIER"));
     }
 
-    /** Run all checks. */
     public void run()
     {
         checks.step("Every process is ready, and tells its metrics", this::processes);
@@ -60,7 +55,7 @@ public final class Smoke
         {
             final Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
             site.pages("/status").forEach((process, page) -> nodes.put(process, Json.object(page)));
-            // Neither gateway nor bridge have a state to hash.
+            // The gateway and the bridge have no state hash.
             nodes.values().removeIf((status) -> !status.isEmpty() && !status.containsKey("stateHash"));
             return nodes;
         });
@@ -82,7 +77,7 @@ public final class Smoke
         }
     }
 
-    /** What is there from an earlier run is the same, so that the commands do nothing. */
+    /** Idempotent: after an earlier run, the create commands are duplicates. */
     private boolean openMarket()
     {
         boolean isOpen = ok("asset " + COIN, desk.administer("assets",

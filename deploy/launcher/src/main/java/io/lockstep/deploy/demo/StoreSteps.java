@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * What arrived in Kafka and in the database, against the engine's own events. Used from one thread.
- */
+/** Demo steps that compare Kafka and the CQL tables with the engine's events. Single-threaded. */
 final class StoreSteps
 {
     private static final String KEYSPACE = "trading";
@@ -26,12 +24,7 @@ final class StoreSteps
         this.checks = world.checks();
     }
 
-    /**
-     * Everything that must be true of the stores after so many deposits and trades.
-     *
-     * @param depositCount that were applied so far.
-     * @param tradeCount   that there were so far.
-     */
+    /** Checks all invariants of the stores, given the number of deposits and trades so far. */
     void check(final int depositCount, final int tradeCount)
     {
         world.awaitStores();

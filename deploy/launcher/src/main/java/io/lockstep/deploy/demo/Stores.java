@@ -17,9 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/**
- * Looks at what the bridge wrote, with the stores' own clients and none of the bridge's code. Used from one thread.
- */
+/** Reads the bridge's output with the Kafka and CQL clients, without any of the bridge's code. Single-threaded. */
 final class Stores implements AutoCloseable
 {
     private static final int ALL = Integer.MAX_VALUE;
@@ -27,12 +25,7 @@ final class Stores implements AutoCloseable
     private final Instance instance;
     private final CqlSession session;
 
-    /**
-     * One record of a topic.
-     *
-     * @param headers as text.
-     * @param value   bytes.
-     */
+    /** One Kafka record, with its headers decoded as text. */
     record Event(Map<String, String> headers, byte[] value)
     {
         long number(final String header)
@@ -83,7 +76,7 @@ final class Stores implements AutoCloseable
         return new Event(headers, record.value());
     }
 
-    /** The trades among the engine's events, decoded from the engine's own bytes. */
+    /** Decodes the Trade events from their SBE bytes. */
     static List<TradeDecoder> trades(final List<Event> events)
     {
         final List<TradeDecoder> trades = new ArrayList<>();

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The row of trading.settled_trades that an engine's trade must give: written down here a second time, on purpose, so
- * that it does not agree with the bridge merely by being the bridge's code. Stateless; any thread.
+ * Computes the {@code trading.settled_trades} row expected for a Trade event. It repeats the bridge's mapping on
+ * purpose, so that the check is independent of the bridge's code. Stateless.
  */
 final class TradeRow
 {

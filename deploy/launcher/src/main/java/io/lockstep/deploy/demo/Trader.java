@@ -10,22 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A user who trades ether for dollars over HTTP, and checks what the gateway says of it in every place where it says
- * something. Used from one thread.
- *
- * @param world     that is shared.
- * @param accountId of the user.
+ * A demo user who trades ETH_USDT over HTTP, and asserts the gateway's view of orders, fills and balances.
+ * Single-threaded.
  */
 record Trader(World world, long accountId)
 {
     static final String SYMBOL = "ETH_USDT";
 
     /**
-     * Place an order.
+     * Places an order and checks the response.
      *
-     * @param expected status and quantity filled when the answer comes; or how it is refused.
-     * @param order    parameters: name, value, name, value; side and type first.
-     * @return id of the order; null when it was refused.
+     * @param expected status and filled quantity, or HTTP status and reject code.
+     * @param order alternating parameter names and values; side and type first.
+     * @return the order id; null if the order was rejected.
      */
     Object places(final String expected, final String... order)
     {
@@ -39,7 +36,7 @@ record Trader(World world, long accountId)
         return reply.json().get("orderId");
     }
 
-    /** Check how an order stands now. */
+    /** Checks an order's status and filled quantity. An untriggered stop has the suffix " waiting". */
     void sees(final String what, final Object orderId, final String expected)
     {
         final Reply reply = order(orderId);
@@ -52,7 +49,7 @@ record Trader(World world, long accountId)
         return send("GET", "order", "orderId", String.valueOf(orderId));
     }
 
-    /** Check all open orders: side, quantity and price of each. */
+    /** Checks the side, quantity and price of all open orders. */
     void hasOpen(final String... expected)
     {
         final List<String> open = new ArrayList<>();
@@ -64,7 +61,7 @@ record Trader(World world, long accountId)
         world.checks().equal("open orders of " + accountId, Arrays.asList(expected), open);
     }
 
-    /** Check the fills of an order: quantity, price, fee. */
+    /** Checks the quantity, price and fee of an order's fills. */
     void hasFills(final Object orderId, final String... expected)
     {
         final List<String> fills = new ArrayList<>();
@@ -77,7 +74,7 @@ record Trader(World world, long accountId)
         world.checks().equal("fills of that order", Arrays.asList(expected), fills);
     }
 
-    /** Check both balances, available and held. */
+    /** Checks the available and held balances of ETH and USDT. */
     void owns(final String ether, final String heldEther, final String dollars, final String heldDollars)
     {
         final long[] eth = world.market().balance(accountId, Market.ETH);
@@ -87,14 +84,14 @@ record Trader(World world, long accountId)
             text(eth, "ETH") + ", " + text(usdt, "USDT"));
     }
 
-    /** Ask the gateway about the market of ether. */
+    /** Sends a signed request with the symbol ETH_USDT added. */
     Reply send(final String method, final String route, final String... parameters)
     {
         return world.market().http().signed(
             world.market().trader(accountId), method, "/api/v3/" + route, with(parameters, "symbol", SYMBOL));
     }
 
-    /** Status and quantity filled of an order; of a refusal, what it is about. */
+    /** Returns an order's status and filled quantity, or a reject's HTTP status and code. */
     static String standing(final Reply reply)
     {
         return 200 == reply.code() ?

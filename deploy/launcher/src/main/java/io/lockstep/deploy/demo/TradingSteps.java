@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Setting the market up, moving money, trading. All amounts in minor units: 10^8 to one. Used from one thread.
+ * Demo steps that create the BTC market, move funds and trade. Amounts are in minor units, 10^8 per coin.
+ * Single-threaded.
  */
 final class TradingSteps
 {
@@ -111,7 +112,7 @@ final class TradingSteps
         checks.equal("quote amount", 50_000_000_000L,
             Market.raw(buy.json().getOrDefault("cummulativeQuoteQty", "0"), Market.SCALE));
 
-        // Taker 20 basis points of 0.01 BTC, maker 10 basis points of 500 USDT.
+        // The taker pays 20 basis points of 0.01 BTC, the maker 10 basis points of 500 USDT.
         final Map<String, Object> fill = first(buy.json().get("fills"));
         checks.equal("taker fee", "0.00002000 BTC", fill.get("commission") + " " + fill.get("commissionAsset"));
         world.balance(BUYER, USDT, 9_950_000_000_000L, 0);
@@ -181,7 +182,7 @@ final class TradingSteps
         world.balance(BUYER, USDT, 9_950_000_000_000L, 0);
     }
 
-    /** The seller over HTTP, the buyer over SBE with a session that was opened before the leader was killed. */
+    /** Sells over HTTP, and buys over an SBE session that was opened before the leader was killed. */
     void tradeAgain(final BlockingClient buyer)
     {
         final HttpApi.Reply sell = market.limitUntilAnswered(SELLER, "sell-2", "SELL", "0.01", "50000");
@@ -197,11 +198,12 @@ final class TradingSteps
         world.balance(SELLER, USDT, 99_900_000_000L, 0);
         world.balance(BUYER, BTC, 1_996_000, 0);
         world.balance(BUYER, USDT, 9_900_000_000_000L, 0);
-        // With the market of ether: 30,000 BTC and 3,000,000 USDT deposited, 1,000 withdrawn, 4.7957 in fees.
+        // Includes the ETH market's steps: 30,000 BTC and 3,000,000 USDT deposited, 1,000 USDT withdrawn, 4.7957 USDT
+        // in fees.
         world.revenueAndConservation(4_000, 579_570_000, 3_900_000_000_000L, 309_900_000_000_000L);
     }
 
-    /** Bids by 1002 that nobody takes, and that do not stay: two events each, and the balances as before. */
+    /** IOC bids of account 1002 that expire unfilled. Each causes two events and leaves the balances unchanged. */
     static List<ToLongFunction<ExchangeClient>> passingBids(final String idPrefix, final int count)
     {
         final List<ToLongFunction<ExchangeClient>> orders = new ArrayList<>();

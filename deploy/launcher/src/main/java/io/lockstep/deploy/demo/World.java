@@ -10,14 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * What all steps of the demonstration share. Used from one thread.
- *
- * @param checks   that count.
- * @param instance that is demonstrated.
- * @param exchange that runs it.
- * @param market   over HTTP.
- */
+/** The state and the assertions that all demo steps share. Single-threaded. */
 record World(Checks checks, Instance instance, LocalExchange exchange, Market market)
 {
 
@@ -31,13 +24,13 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
         return instance.settings().ports().nodes().size();
     }
 
-    /** Last event of the engine, as the nodes tell it. */
+    /** The sequence number of the latest event, as the nodes report it. */
     long eventSeq()
     {
         return new SystemStatus(instance, exchange.supervisor()).eventSeq();
     }
 
-    /** What a user has, as the gateway tells it, in minor units. */
+    /** Checks an account's balance at the gateway, in minor units. */
     void balance(final long accountId, final int asset, final long available, final long held)
     {
         final long[] actual = market.balance(accountId, asset);
@@ -46,13 +39,13 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
         checks.equal(what + " held", held, null == actual ? "no answer" : actual[1]);
     }
 
-    /** All balances of an account, as the cluster itself tells them. */
+    /** Queries an account's balances from the cluster, bypassing the gateway. */
     Map<Integer, Reply.Balance> clusterBalances(final BlockingClient client, final long accountId)
     {
         return client.send((exchangeClient) -> exchangeClient.queryBalances(accountId)).balances();
     }
 
-    /** Revenue, and that nothing was made or lost: all balances add up to what came in less what went out. */
+    /** Checks the fee revenue, and that funds are conserved: all balances sum to deposits minus withdrawals. */
     void revenueAndConservation(final long revenueBtc, final long revenueUsdt, final long netBtc, final long netUsdt)
     {
         try (BlockingClient client = new BlockingClient(instance, "gateway"))
@@ -79,7 +72,7 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
         return null == balance ? 0 : balance.available() + balance.held();
     }
 
-    /** Wait until both stores hold every event that there is. */
+    /** Waits until Kafka and the CQL store hold every event so far. */
     void awaitStores()
     {
         final long head = eventSeq();
@@ -102,7 +95,7 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
         });
     }
 
-    /** Have the state hashed at one log position, and wait until every node tells the same. */
+    /** Has the cluster hash its state at one log position, and waits until every node reports that hash. */
     String agreedStateHash()
     {
         return agreedStateHash(checks, market, () ->
@@ -117,9 +110,9 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
     }
 
     /**
-     * Have the state hashed at one log position, and wait until every node tells the same.
+     * As {@link #agreedStateHash()}, for any set of nodes.
      *
-     * @param nodes asks all nodes for their status, by name.
+     * @param nodes fetches the status page of every node, by name.
      */
     static String agreedStateHash(
         final Checks checks, final Market market, final Supplier<Map<String, Map<String, Object>>> nodes)

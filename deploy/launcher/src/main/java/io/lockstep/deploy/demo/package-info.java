@@ -1,4 +1,5 @@
 /**
- * The demonstration: the users' own step test, each line asserted against a whole, real exchange.
+ * The {@code demo} and {@code smoke} commands: end-to-end scenarios in which every step is asserted against a running
+ * exchange.
  */
 package io.lockstep.deploy.demo;
