@@ -1,11 +1,11 @@
 package io.lockstep.projection;
 
 /**
- * An asset. Immutable.
+ * An asset.
  *
- * @param assetId from 1.
- * @param code    for people, such as BTC.
- * @param scale   decimals of its minor unit.
+ * @param assetId starts at 1.
+ * @param code the ticker symbol, such as BTC.
+ * @param scale the decimal places of the asset's minor unit.
  */
 public record Asset(int assetId, String code, int scale)
 {

@@ -34,8 +34,10 @@ public final class EventDispatcher
     }
 
     /**
+     * Dispatches the event that the view wraps.
+     *
      * @throws UnknownEventException for an event that this version does not know. It may move money, so the consumer
-     *                               must stop.
+     *     must stop.
      */
     public static void dispatch(final EventView view, final EventListener listener)
     {

@@ -5,11 +5,11 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A set of objects that carry their own 64-bit key. It stores a reference and a hash for each, by open addressing, so
- * probing and growing touch no other element. The table is sharded, so that growing never moves millions of entries at
- * once or needs a second table of full size. Not thread-safe.
+ * A hash set of objects that carry their own 64-bit key. It uses open addressing and stores each element's hash, so
+ * probing and resizing dereference no other element. The table is sharded, so a resize never moves millions of entries
+ * at once or needs a second full-size table. Not thread-safe.
  *
- * @param <T> the elements; the key of one must not change while it is in the index.
+ * @param <T> the element type; an element's key must not change while it is in the index.
  */
 public final class HashIndex<T>
 {
@@ -132,7 +132,7 @@ public final class HashIndex<T>
         size++;
     }
 
-    /** Removes this very object, if it is in the index. */
+    /** Removes an element by identity, if it is present. */
     public void remove(final T element)
     {
         final long hash = mix(keyOf.applyAsLong(element));

@@ -3,29 +3,16 @@ package io.lockstep.projection;
 import io.lockstep.sbe.common.InstrumentStatus;
 
 /**
- * An instrument. Immutable. Prices and quantities are mantissas of its scales; notionals are minor units of the quote
- * asset.
+ * A tradable pair and its trading rules. Prices and quantities are mantissas at its scales; notionals are minor units
+ * of the quote asset.
  *
- * @param instrumentId  from 1.
- * @param symbol        as created, such as BTC_USDT.
- * @param base          asset that is bought and sold.
- * @param quote         asset that it is paid with.
- * @param priceScale    decimals of a price.
- * @param quantityScale decimals of a quantity.
- * @param tickSize      prices are multiples of it.
- * @param minPrice      lowest price.
- * @param maxPrice      highest price.
- * @param lotSize       quantities are multiples of it.
- * @param minQuantity   smallest quantity.
- * @param maxQuantity   largest quantity.
- * @param minNotional   smallest total.
- * @param maxNotional   largest total.
- * @param maxOpenOrders of one account.
- * @param makerFeePpm   its own rate, millionths; negative is a rebate.
- * @param takerFeePpm   its own rate, millionths.
- * @param priceBandBps  hundredths of a percent around the last price; 0 for none.
- * @param status        whether it trades.
- * @param compactSymbol as the dialect writes it, such as BTCUSDT; null for the symbol without its underscore.
+ * @param instrumentId starts at 1.
+ * @param symbol as created, such as BTC_USDT.
+ * @param maxOpenOrders per account.
+ * @param makerFeePpm the default maker rate; negative for a rebate.
+ * @param takerFeePpm the default taker rate.
+ * @param priceBandBps the allowed distance from the last trade price; 0 for no band.
+ * @param compactSymbol the Binance API symbol, such as BTCUSDT; null derives it by removing underscores.
  */
 public record Instrument(
     int instrumentId,
@@ -49,7 +36,6 @@ public record Instrument(
     InstrumentStatus status,
     String compactSymbol)
 {
-    /** An instrument whose compact symbol is made of the symbol unless given. */
     public Instrument
     {
         compactSymbol = null == compactSymbol ? compact(symbol) : compactSymbol;

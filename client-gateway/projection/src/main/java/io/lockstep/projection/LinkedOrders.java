@@ -3,8 +3,8 @@ package io.lockstep.projection;
 import java.util.function.Consumer;
 
 /**
- * An intrusive doubly linked list of orders, in insertion order. An order is in at most one. Adding and removing take
- * constant time and no memory. Not thread-safe.
+ * An intrusive doubly linked list of orders, in insertion order. An order is in at most one list. Adding and removing
+ * take constant time and do not allocate. Not thread-safe.
  */
 public final class LinkedOrders
 {

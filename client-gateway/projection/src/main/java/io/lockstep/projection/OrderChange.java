@@ -3,19 +3,19 @@ package io.lockstep.projection;
 /** A change of an order other than a fill. */
 public enum OrderChange
 {
-    /** It is working, waits for its stop price, or is pending in a list. */
+    /** The order is working, is an untriggered stop, or is pending in a list. */
     ACCEPTED,
-    /** It reached its stop price and begins to trade. */
+    /** The stop price was reached, and the order starts to trade. */
     TRIGGERED,
-    /** Its owner changed its price or quantity. */
+    /** The owner changed the order's price or quantity. */
     AMENDED,
-    /** Self-trade prevention reduced it. */
+    /** Self-trade prevention reduced the order's quantity. */
     DECREMENTED,
     /**
-     * An order by quote quantity is FILLED, although its last fill left it open: the rest of its budget buys no lot at
-     * the next price.
+     * An order by quote quantity became FILLED after its last fill: the rest of its budget buys no lot at the next
+     * price.
      */
     COMPLETED,
-    /** It was cancelled or has expired. */
+    /** The order was cancelled or has expired. */
     ENDED
 }

@@ -5,10 +5,10 @@ import io.lockstep.sbe.event.TradeDecoder;
 /** Receives the changes of an {@link OrderProjection}. Each call passes the order as the event left it. */
 public interface OrderListener
 {
-    /** A new order. The other calls for the same event follow. */
+    /** Called for a new order, before the other callbacks for the same event. */
     void onOpened(OrderView order);
 
-    /** The displayed quantity of an order at its present price changed. 0 means that it is not in the book. */
+    /** The order's displayed quantity at its current price changed. 0 means that it is not in the book. */
     void onDisplayed(OrderView order, long quantityBefore, long quantityAfter);
 
     void onChanged(OrderView order, OrderChange change);

@@ -4,10 +4,11 @@ import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 
 /**
- * Everything about an order beyond its {@link OrderTerms}, to save and restore it. See {@link OrderState}.
+ * An order's execution state. With its {@link OrderTerms}, it is enough to save and restore the order. See {@link
+ * OrderState}.
  *
- * @param displayedQuantity the part of the leaves quantity that the book shows.
- * @param updateEventSeq    the last event that changed the order.
+ * @param displayedQuantity the part of the leaves quantity that is visible in the book.
+ * @param updateEventSeq the last event that changed the order.
  */
 public record OrderProgress(
     long leavesQuantity,

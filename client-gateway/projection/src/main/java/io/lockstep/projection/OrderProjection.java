@@ -39,10 +39,10 @@ public final class OrderProjection implements EventListener
 {
     private final HashIndex<OrderView> orders = new HashIndex<>(OrderView::orderId);
     private final OrderListener listener;
-    /** The order that arrived last, and the event that began its command. */
+    /** The latest aggressing order, and the first event of its command. */
     private OrderView taker;
     private long commandEventSeq;
-    /** The orders of the last list have the ids from the first up to, and without, the second. */
+    /** The id range of the latest list's orders: {@code listId} inclusive to {@code listEndId} exclusive. */
     private long listId;
     private long listEndId;
 
@@ -68,7 +68,7 @@ public final class OrderProjection implements EventListener
         orders.add(order);
     }
 
-    /** Assigns a restored order to its list, for sources that name the list later. */
+    /** Assigns a restored order to its list, for sources that store the list after its orders. */
     public void restoreListId(final OrderView order, final long orderListId)
     {
         order.join(orderListId);
@@ -161,7 +161,7 @@ public final class OrderProjection implements EventListener
         }
     }
 
-    /** The OrderReduced that follows reports the change. */
+    /** The listener is notified at the OrderReduced event that follows. */
     @Override
     public void onOrderRenamed(final OrderRenamedDecoder event)
     {
@@ -221,7 +221,7 @@ public final class OrderProjection implements EventListener
         }
         else if (null != taker && taker.orderId() == event.orderId())
         {
-            // Its last fill has closed it. This event only releases the rest of its hold.
+            // The taker's last fill already closed it. This event only releases the rest of its hold.
             taker.close(event);
             taker.updated(event.eventHeader().clusterTimeNs(), event.eventHeader().eventSeq());
         }

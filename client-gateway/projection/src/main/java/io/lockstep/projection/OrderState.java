@@ -9,161 +9,76 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * An order at one moment, whether the cluster's reply or the event stream told of it. Prices and quantities are
- * mantissas of the instrument, quote amounts minor units of the quote asset, times nanoseconds since the epoch.
+ * The state of an order, from a cluster reply or the event stream. Prices and quantities are mantissas at the
+ * instrument's scales, quote amounts are minor units of the quote asset, and times are nanoseconds since the epoch.
  */
 public interface OrderState
 {
-    /** A price, quantity or amount that the order does not have. */
+    /** Sentinel for an absent price, quantity, amount or time. */
     long NONE = Long.MIN_VALUE;
-    /** List of an order that was placed alone. */
+    /** The list id of an order that is in no list. */
     long NO_LIST = -1;
 
-    /**
-     * Id that the cluster gave it.
-     *
-     * @return the id.
-     */
     long orderId();
 
-    /**
-     * Whose it is.
-     *
-     * @return the account.
-     */
     long accountId();
 
-    /**
-     * Where it trades.
-     *
-     * @return the instrument.
-     */
     int instrumentId();
 
-    /**
-     * Id that the client gave it.
-     *
-     * @return the id.
-     */
     String clientOrderId();
 
-    /**
-     * The id that it had until the event which is being told.
-     *
-     * @return empty unless the event gave it another.
-     */
+    /** The previous client order id, if the event being reported renamed the order; otherwise empty. */
     default String oldClientOrderId()
     {
         return "";
     }
 
-    /**
-     * Limit price.
-     *
-     * @return mantissa, or {@link #NONE}.
-     */
+    /** The limit price, or {@link #NONE}. */
     long price();
 
-    /**
-     * Base quantity ordered.
-     *
-     * @return mantissa, or {@link #NONE} for a market order by quote amount.
-     */
+    /** The base quantity ordered, or {@link #NONE} for an order by quote quantity. */
     long quantity();
 
-    /**
-     * Quote amount ordered.
-     *
-     * @return minor units, or {@link #NONE}.
-     */
+    /** The quote amount ordered, or {@link #NONE}. */
     long quoteQuantity();
 
-    /**
-     * Price that the last trade must reach before the order trades.
-     *
-     * @return mantissa, or {@link #NONE}.
-     */
+    /** The last-trade price that triggers a stop order, or {@link #NONE}. */
     long stopPrice();
 
-    /**
-     * Base quantity that an iceberg shows at most.
-     *
-     * @return mantissa, or {@link #NONE}.
-     */
+    /** The peak size of an iceberg order, or {@link #NONE}. */
     long displayQuantity();
 
-    /**
-     * When it expires.
-     *
-     * @return nanoseconds since the epoch, or {@link #NONE}.
-     */
+    /** The expiry of a good-till-date order, or {@link #NONE}. */
     long expireTimeNs();
 
-    /**
-     * Base quantity filled.
-     *
-     * @return mantissa.
-     */
     long cumQuantity();
 
-    /**
-     * Quote amount of the fills.
-     *
-     * @return minor units.
-     */
     long cumQuoteAmount();
 
-    /**
-     * Where it is in its life.
-     *
-     * @return the status.
-     */
     OrderStatus status();
 
-    /**
-     * Why it ended before it was filled.
-     *
-     * @return the reason, NONE when it did not.
-     */
+    /** Why the order closed without being fully filled; otherwise {@link CloseReason#NONE}. */
     CloseReason closeReason();
 
-    /**
-     * The list that it was placed with.
-     *
-     * @return id of the list, or {@link #NO_LIST}.
-     */
+    /** The order's list, or {@link #NO_LIST}. */
     default long orderListId()
     {
         return NO_LIST;
     }
 
-    /**
-     * Distance at which it follows the price.
-     *
-     * @return basis points; 0 for an order that does not.
-     */
+    /** A trailing stop's distance in basis points; 0 for other orders. */
     default int trailingDelta()
     {
         return 0;
     }
 
-    /**
-     * When it began to follow the price.
-     *
-     * @return nanoseconds since the epoch; {@link #NONE} when it has not, or when that is not known.
-     */
+    /** When a trailing stop started to trail; {@link #NONE} if it has not, or the time is unknown. */
     default long trailingTimeNs()
     {
         return NONE;
     }
 
-    /**
-     * What the dialect calls a status.
-     *
-     * @param status      of an order.
-     * @param closeReason why it ended.
-     * @return the name.
-     */
+    /** The Binance API's name for an order status. */
     static String statusName(final OrderStatus status, final CloseReason closeReason)
     {
         return switch (status)
@@ -177,73 +92,31 @@ public interface OrderState
         };
     }
 
-    /**
-     * Buy or sell.
-     *
-     * @return the side.
-     */
     Side side();
 
-    /**
-     * Kind of order.
-     *
-     * @return the type.
-     */
     OrderType orderType();
 
-    /**
-     * Whether it waits for a stop price before it trades.
-     *
-     * @return true for stop loss and take profit orders.
-     */
+    /** True for stop-loss and take-profit orders. */
     default boolean isConditional()
     {
         return isConditional(orderType());
     }
 
-    /**
-     * Whether orders of a type wait for a stop price before they trade.
-     *
-     * @param orderType of an order.
-     * @return true for stop loss and take profit orders.
-     */
+    /** True for the stop-loss and take-profit types. */
     static boolean isConditional(final OrderType orderType)
     {
         return OrderTypes.isConditional(orderType);
     }
 
-    /**
-     * How long it stands.
-     *
-     * @return the time in force.
-     */
     TimeInForce timeInForce();
 
-    /**
-     * What happens when its account would trade with itself.
-     *
-     * @return the mode; null when not known.
-     */
+    /** The self-trade prevention mode; null if unknown. */
     SelfTradePrevention selfTradePrevention();
 
-    /**
-     * When it was accepted.
-     *
-     * @return nanoseconds since the epoch.
-     */
     long createTimeNs();
 
-    /**
-     * When it began to trade: when it was accepted, or triggered.
-     *
-     * @return nanoseconds since the epoch, or {@link #NONE} while it waits for its stop price.
-     */
+    /** When the order became eligible to trade, on acceptance or trigger; {@link #NONE} until then. */
     long workingTimeNs();
 
-    /**
-     * When it last changed.
-     *
-     * @return nanoseconds since the epoch.
-     */
     long updateTimeNs();
 }

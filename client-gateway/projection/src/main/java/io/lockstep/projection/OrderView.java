@@ -13,8 +13,9 @@ import io.lockstep.sbe.event.TradeDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An order as the events describe it. Only its {@link OrderProjection} changes it. There may be millions, so enums are
- * stored as ordinals, the client order id as bytes, and the fields that a plain limit order lacks in a second object.
+ * An order as projected from the events. Only its {@link OrderProjection} changes it. There may be millions, so enums
+ * are stored as ordinals, the client order id as bytes, and the fields that a plain limit order lacks in a second
+ * object.
  */
 public final class OrderView implements OrderState
 {
@@ -113,7 +114,9 @@ public final class OrderView implements OrderState
         trail(progress.trailingDelta(), progress.trailingTimeNs());
     }
 
-    /** The order as it is now, for another thread. Orders of other classes are immutable already. */
+    /**
+     * Returns a copy for another thread. Other implementations of {@link OrderState} are immutable and are not copied.
+     */
     public static OrderState snapshotOf(final OrderState order)
     {
         if (!(order instanceof OrderView view))
@@ -188,7 +191,7 @@ public final class OrderView implements OrderState
         updateEventSeq = eventSeq;
     }
 
-    /** It waits for the working order of its list. */
+    /** Marks the order as pending until the working order of its list is filled. */
     void pend()
     {
         status(OrderStatus.PENDING_NEW);
@@ -215,7 +218,7 @@ public final class OrderView implements OrderState
         displayedQuantity = nextDisplayed();
     }
 
-    /** The quantity that it displays when it comes to rest, or when its displayed part is used up. */
+    /** The quantity to display when the order enters the book, or when an iceberg's peak is replenished. */
     private long nextDisplayed()
     {
         final boolean canRest = (TimeInForce.GTC == timeInForce() || TimeInForce.GTD == timeInForce()) &&
@@ -233,7 +236,7 @@ public final class OrderView implements OrderState
         return left > 0 ? left : nextDisplayed();
     }
 
-    /** A maker is filled out of its displayed quantity; a taker, or an order in an auction, out of all of it. */
+    /** A maker fills from its displayed quantity; a taker, or an order in an auction, from its whole quantity. */
     void fill(final TradeDecoder trade, final boolean isMaker)
     {
         final boolean isBuyer = Side.BUY == side();
@@ -241,8 +244,8 @@ public final class OrderView implements OrderState
         cumQuoteAmount = isBuyer ? trade.buyerCumQuoteAmount() : trade.sellerCumQuoteAmount();
         leavesQuantity = isBuyer ? trade.buyerLeavesQuantity() : trade.sellerLeavesQuantity();
         displayedQuantity = isMaker ? displayedAfter(trade.quantity()) : nextDisplayed();
-        // In older events the leaves quantity of an order by quote quantity can have overflowed, also to 0. A budget
-        // that pays for this fill once more is not spent.
+        // In older events, the leaves quantity of an order by quote quantity may have overflowed, even to 0. The order
+        // is still open if its remaining budget covers another fill of this size.
         isOpen = 0 != leavesQuantity || (NONE == quantity && quoteQuantity() - cumQuoteAmount >= trade.quoteAmount());
         status(isOpen ? OrderStatus.PARTIALLY_FILLED : OrderStatus.FILLED);
     }
@@ -253,7 +256,7 @@ public final class OrderView implements OrderState
         displayedQuantity = nextDisplayed();
     }
 
-    /** The owner reduces the hidden quantity first. Self-trade prevention reduces a maker's displayed quantity. */
+    /** An amendment reduces the hidden quantity first. Self-trade prevention reduces a maker's displayed quantity. */
     void reduce(final OrderReducedDecoder reduced, final boolean isTaker)
     {
         quantity = reduced.quantity();
@@ -306,19 +309,19 @@ public final class OrderView implements OrderState
         return isOpen;
     }
 
-    /** The quantity that the book shows now. */
+    /** The quantity currently visible in the book. */
     public long displayedQuantity()
     {
         return displayedQuantity;
     }
 
-    /** The last event that changed it. */
+    /** The last event that changed the order. */
     public long updateEventSeq()
     {
         return updateEventSeq;
     }
 
-    /** The order that it replaced, or {@link #NO_ORDER}. */
+    /** The order that this one replaced, or {@link #NO_ORDER}. */
     public long replacedOrderId()
     {
         return replacedOrderId;

@@ -12,12 +12,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Assets and instruments at one moment. Immutable: a change makes another, so any thread may read it.
- */
+/** All assets and instruments. Immutable: each change returns a new instance, so any thread may read it. */
 public final class ReferenceData
 {
-    /** Nothing created yet. */
     public static final ReferenceData EMPTY = new ReferenceData(Map.of(), Map.of(), Map.of());
 
     private final Map<Integer, Asset> assets;
@@ -36,7 +33,7 @@ public final class ReferenceData
         assets.values().forEach((asset) -> assetsByCode.put(asset.code(), asset));
     }
 
-    /** Restores reference data whose names were assigned before; see {@link #instrumentIdsByName()}. */
+    /** Restores saved reference data with its assigned symbols; see {@link #instrumentIdsByName()}. */
     public static ReferenceData of(
         final Collection<Asset> assets, final Collection<Instrument> instruments, final Map<String, Integer> names)
     {
@@ -47,7 +44,7 @@ public final class ReferenceData
         return new ReferenceData(assetsById, instrumentsById, new HashMap<>(names));
     }
 
-    /** Every name of every instrument. The names depend on the order in which the instruments were created. */
+    /** Maps every symbol, full or compact, to its instrument. On a clash, the mapping depends on creation order. */
     public Map<String, Integer> instrumentIdsByName()
     {
         return Collections.unmodifiableMap(instrumentIds);
@@ -80,12 +77,6 @@ public final class ReferenceData
             with(instrument(event.instrumentId()).with(event.makerFeePpm(), event.takerFeePpm()));
     }
 
-    /**
-     * This with one more asset.
-     *
-     * @param asset to add.
-     * @return another.
-     */
     public ReferenceData with(final Asset asset)
     {
         final Map<Integer, Asset> more = new TreeMap<>(assets);
@@ -94,11 +85,8 @@ public final class ReferenceData
     }
 
     /**
-     * This with one more instrument, or with another state of one. A name belongs to the instrument that had it first:
-     * clients that use it must not find another market behind it one day.
-     *
-     * @param instrument to add, or to put in place of the one with its id.
-     * @return another.
+     * Adds an instrument, or replaces the one with the same id. A symbol stays with the first instrument that had it,
+     * so that clients never find another market behind it.
      */
     public ReferenceData with(final Instrument instrument)
     {
@@ -124,45 +112,25 @@ public final class ReferenceData
         return new ReferenceData(assets, more, names);
     }
 
-    /**
-     * Find an asset.
-     *
-     * @param assetId of it.
-     * @return the asset, or null.
-     */
+    /** Returns null for an unknown asset. */
     public Asset asset(final int assetId)
     {
         return assets.get(assetId);
     }
 
-    /**
-     * Find an asset.
-     *
-     * @param code of it.
-     * @return the asset, or null.
-     */
+    /** Returns null for an unknown asset. */
     public Asset asset(final String code)
     {
         return assetsByCode.get(code);
     }
 
-    /**
-     * Find an instrument.
-     *
-     * @param instrumentId of it.
-     * @return the instrument, or null.
-     */
+    /** Returns null for an unknown instrument. */
     public Instrument instrument(final int instrumentId)
     {
         return instruments.get(instrumentId);
     }
 
-    /**
-     * Find an instrument.
-     *
-     * @param symbol as created (BTC_USDT) or compact (BTCUSDT).
-     * @return the instrument, or null.
-     */
+    /** Accepts a symbol as created (BTC_USDT) or compact (BTCUSDT). Returns null for an unknown instrument. */
     public Instrument instrument(final String symbol)
     {
         final Integer exact = instrumentIds.get(symbol);
@@ -170,21 +138,13 @@ public final class ReferenceData
         return null == instrumentId ? null : instruments.get(instrumentId);
     }
 
-    /**
-     * All assets.
-     *
-     * @return them by id.
-     */
+    /** All assets, sorted by id. */
     public Collection<Asset> assets()
     {
         return Collections.unmodifiableCollection(assets.values());
     }
 
-    /**
-     * All instruments.
-     *
-     * @return them by id.
-     */
+    /** All instruments, sorted by id. */
     public Collection<Instrument> instruments()
     {
         return new ArrayList<>(instruments.values());

@@ -4,18 +4,18 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /**
- * Exact conversion between decimal text and {@code long} mantissas. Nothing is ever rounded: text that says more than
- * the scale can hold is refused. Stateless, so any thread may use it.
+ * Converts exactly between decimal text and {@code long} mantissas. Text with more decimals than the scale allows is
+ * rejected, never rounded. Stateless.
  */
 public final class Decimals
 {
-    /** The text is not digits with at most one fraction. */
+    /** Parse result: the text is not an unsigned decimal number. */
     public static final long MALFORMED = Long.MIN_VALUE;
-    /** A digit other than zero stands beyond the scale. */
+    /** Parse result: the text has a non-zero digit beyond the scale. */
     public static final long TOO_PRECISE = Long.MIN_VALUE + 1;
-    /** The mantissa does not fit in a long. */
+    /** Parse result: the mantissa overflows a {@code long}. */
     public static final long TOO_LARGE = Long.MIN_VALUE + 2;
-    /** What is legal, in the words of the dialect. */
+    /** The pattern of a valid decimal, as the Binance API quotes it in error messages. */
     public static final String LEGAL = "^([0-9]{1,20})(\\.[0-9]{1,20})?$";
 
     private static final int MAX_DIGITS = 20;
@@ -26,11 +26,11 @@ public final class Decimals
     }
 
     /**
-     * Read an unsigned decimal.
+     * Parses an unsigned decimal of 1 to 20 digits, optionally followed by a point and 1 to 20 more.
      *
-     * @param text  one to twenty digits, then optionally a point and one to twenty more.
-     * @param scale decimals of the mantissa, 0 to 18.
-     * @return the mantissa, or {@link #MALFORMED}, {@link #TOO_PRECISE}, {@link #TOO_LARGE}, in that order.
+     * @param scale decimal places of the mantissa, 0 to 18.
+     * @return the mantissa, or the first that applies of {@link #MALFORMED}, {@link #TOO_PRECISE} and {@link
+     *     #TOO_LARGE}.
      */
     public static long parse(final CharSequence text, final int scale)
     {
@@ -87,25 +87,13 @@ public final class Decimals
         return mantissa;
     }
 
-    /**
-     * Append a mantissa as a decimal with all its decimals.
-     *
-     * @param target   to append to.
-     * @param mantissa any value.
-     * @param scale    decimals, 0 to 18.
-     */
+    /** Appends a mantissa with exactly {@code scale} decimal places, 0 to 18. */
     public static void append(final StringBuilder target, final long mantissa, final int scale)
     {
         io.lockstep.client.event.Decimals.append(target, mantissa, scale);
     }
 
-    /**
-     * A mantissa as decimal text.
-     *
-     * @param mantissa any value.
-     * @param scale    decimals, 0 to 18.
-     * @return the text.
-     */
+    /** Formats a mantissa with exactly {@code scale} decimal places, 0 to 18. */
     public static String toText(final long mantissa, final int scale)
     {
         final StringBuilder target = new StringBuilder(24);
@@ -113,13 +101,7 @@ public final class Decimals
         return target.toString();
     }
 
-    /**
-     * A mantissa that may be more than a long as decimal text.
-     *
-     * @param mantissa any value.
-     * @param scale    decimals, 0 to 18.
-     * @return the text.
-     */
+    /** Formats a mantissa that may exceed a {@code long}. */
     public static String toText(final BigInteger mantissa, final int scale)
     {
         return mantissa.bitLength() < Long.SIZE ?
@@ -127,10 +109,8 @@ public final class Decimals
     }
 
     /**
-     * Write a JSON number token that has an exponent without one, exactly. Other text comes back as it is.
-     *
-     * @param token of a JSON number.
-     * @return the same number in plain digits; the token itself when its exponent is beyond reason.
+     * Rewrites a JSON number from exponent notation to plain digits, exactly. A token without an exponent, or with an
+     * excessive length or exponent, is returned unchanged.
      */
     public static String plain(final String token)
     {

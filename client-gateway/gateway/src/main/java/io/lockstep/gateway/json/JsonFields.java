@@ -10,31 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reader of flat JSON objects of strings, numbers, truths and lists of strings, and of lists of these. Numbers keep the
- * digits that were sent, so nothing passes through floating point. Stateless.
+ * Parses flat JSON objects, and arrays of them. A field is a string, number, boolean, or an array of these. Numbers
+ * stay text, so no value passes through floating point. Stateless.
  */
 public final class JsonFields
 {
-    /** Receives the fields in order. */
+    /** Receives the fields of an object in document order. */
     public interface Visitor
     {
-        /**
-         * One field.
-         *
-         * @param name   of the field.
-         * @param values one, or those of the list.
-         * @param isList whether it is a list.
-         */
+        /** {@code values} holds the single scalar, or the elements of the array if {@code isList}. */
         void onField(String name, List<String> values, boolean isList);
     }
 
-    /**
-     * One field of an object.
-     *
-     * @param name   of the field.
-     * @param values one, or those of the list.
-     * @param isList whether it is a list.
-     */
+    /** A JSON field. {@code values} holds the single scalar, or the elements of the array if {@code isList}. */
     public record Field(String name, List<String> values, boolean isList)
     {
     }
@@ -49,11 +37,9 @@ public final class JsonFields
     }
 
     /**
-     * Read an object.
+     * Parses a UTF-8 object and visits each non-null field.
      *
-     * @param body    the bytes, UTF-8.
-     * @param visitor to call for each field that is not null.
-     * @throws IOException if the bytes are not one flat object.
+     * @throws IOException if the body is not exactly one flat object.
      */
     public static void read(final byte[] body, final Visitor visitor) throws IOException
     {
@@ -69,11 +55,9 @@ public final class JsonFields
     }
 
     /**
-     * Read a list of objects.
+     * Parses an array of objects and returns the non-null fields of each.
      *
-     * @param json to read.
-     * @return the fields of each object that are not null.
-     * @throws IOException if the text is not one list of flat objects.
+     * @throws IOException if the text is not exactly one array of flat objects.
      */
     public static List<List<Field>> readObjects(final String json) throws IOException
     {
@@ -90,11 +74,9 @@ public final class JsonFields
     }
 
     /**
-     * Read a list of strings, numbers and truths.
+     * Parses an array of strings, numbers and booleans, and returns each as a string.
      *
-     * @param json to read.
-     * @return each as a string.
-     * @throws IOException if the text is not one such list.
+     * @throws IOException if the text is not exactly one such array.
      */
     public static List<String> readScalars(final String json) throws IOException
     {

@@ -1,4 +1,2 @@
-/**
- * Where JSON and decimal text stop: what goes further in is {@code long} mantissas.
- */
+/** Parses and writes JSON and decimal text. The rest of the gateway works with {@code long} mantissas. */
 package io.lockstep.gateway.json;

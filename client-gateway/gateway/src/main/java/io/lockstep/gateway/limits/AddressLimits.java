@@ -11,21 +11,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Request weight of each address within a minute. Who goes on after being refused is banned: for 2 minutes, then for
- * twice as long each time, up to 3 days. Any thread.
+ * Limits the request weight per IP address and minute. A client that keeps sending after rejections is banned for 2
+ * minutes; each further ban doubles, up to 3 days. Thread-safe.
  */
 public final class AddressLimits
 {
-    /** Refusals within a minute after which an address is banned. */
+    /** Rejections per minute above which an address is banned. */
     static final int MAX_REFUSALS = 20;
-    /** Addresses remembered. When there are more, all counts begin anew; bans stay. */
+    /** At this many tracked addresses, the counters of all that are not banned are discarded. */
     static final int MAX_ADDRESSES = 65_536;
 
     private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
     private static final long SWEEP_INTERVAL_MS = 1_000;
     private static final long FIRST_BAN_MS = TimeUnit.MINUTES.toMillis(2);
     private static final long LONGEST_BAN_MS = TimeUnit.DAYS.toMillis(3);
-    /** After so much time without a ban the next is a short one again. */
+    /** The ban duration resets to the shortest after this long without a ban. */
     private static final long FORGIVEN_MS = TimeUnit.DAYS.toMillis(1);
 
     private final Map<Long, Usage> usages = new ConcurrentHashMap<>();
@@ -33,7 +33,7 @@ public final class AddressLimits
     private final EpochClock clock;
     private volatile long nextSweepMs;
 
-    /** Of one address. Guarded by itself. */
+    /** The counters and ban of one address, guarded by this object's monitor. */
     private static final class Usage
     {
         private final WindowCount weight = new WindowCount(MINUTE_MS);
@@ -42,12 +42,7 @@ public final class AddressLimits
         private volatile long bannedUntilMs;
     }
 
-    /**
-     * Nobody has used anything yet.
-     *
-     * @param weightPerMinute of one address; {@link RateLimits#NONE} for any.
-     * @param clock           of the minutes.
-     */
+    /** A limit of {@link RateLimits#NONE} disables the limiter. */
     public AddressLimits(final long weightPerMinute, final EpochClock clock)
     {
         this.weightPerMinute = weightPerMinute;
@@ -55,18 +50,15 @@ public final class AddressLimits
     }
 
     /**
-     * Use some weight; refused with 429 beyond the limit, and with 418 while the address is banned.
-     *
-     * @param address that asks.
-     * @param weight  of the request, or of what is left of it.
-     * @return weight used in this minute.
+     * Charges weight to an address and returns its total for the current minute. Throws HTTP 429 above the limit, and
+     * 418 while the address is banned.
      */
     public long use(final InetAddress address, final int weight)
     {
         final long nowMs = clock.time();
         if (usages.size() >= MAX_ADDRESSES && nowMs >= nextSweepMs)
         {
-            // Once a second: when most of them are banned, looking through all would cost more than it frees.
+            // Sweep at most once a second: if most addresses are banned, a sweep costs much and frees little.
             nextSweepMs = nowMs + SWEEP_INTERVAL_MS;
             usages.values().removeIf((usage) -> nowMs >= usage.bannedUntilMs);
         }
@@ -86,13 +78,7 @@ public final class AddressLimits
         }
     }
 
-    /**
-     * Count weight that has been spent already. Nothing is rejected.
-     *
-     * @param address that has asked.
-     * @param weight  to add.
-     * @return weight used in this minute.
-     */
+    /** Records weight for work that is already done, without rejecting. Returns the total for the current minute. */
     public long add(final InetAddress address, final int weight)
     {
         final Usage usage = usages.computeIfAbsent(keyOf(address), (key) -> new Usage());
@@ -102,12 +88,7 @@ public final class AddressLimits
         }
     }
 
-    /**
-     * What an address has used, also while it is banned.
-     *
-     * @param address to look up.
-     * @return weight used in this minute.
-     */
+    /** Returns the weight that an address has used in the current minute, even while it is banned. */
     public long used(final InetAddress address)
     {
         final Usage usage = usages.get(keyOf(address));
@@ -134,10 +115,8 @@ public final class AddressLimits
     }
 
     /**
-     * An IPv6 client has a whole network of 64 bits to itself, so that counts as one address.
-     *
-     * @param address of a client; null when it is not known.
-     * @return a number that is equal for addresses that count as one.
+     * Returns the rate-limit key of an address; 0 for null. An IPv6 client controls a whole /64, so the prefix counts
+     * as one address.
      */
     public static long keyOf(final InetAddress address)
     {

@@ -3,7 +3,10 @@ package io.lockstep.gateway.limits;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Token buckets for costs that are known only afterwards. A debt is the time until it is paid off. Not thread-safe. */
+/**
+ * Per-client token buckets for costs that are known only after the work. A bucket is stored as a debt: the time until
+ * it is full again. Not thread-safe.
+ */
 final class DebtTable
 {
     private static final int SWEEP_CLIENTS = 4_096;

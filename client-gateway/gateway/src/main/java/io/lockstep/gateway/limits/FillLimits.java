@@ -6,13 +6,13 @@ import org.agrona.concurrent.EpochClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A token bucket for the fills of each account's very large orders. An order is one command, so all other users wait
- * for its fills. Their number is known only afterwards: the order is applied, and the next ones meet the limit.
+ * Limits the fills of each account's very large orders with a token bucket. An order is one command, so all other users
+ * wait for its fills. The fill count is known only after matching, so the limit rejects the account's later orders.
  * Thread-safe.
  */
 public final class FillLimits
 {
-    /** As many as one iceberg has parts. */
+    /** Fills per command that are not charged; equals the maximum number of slices of one iceberg order. */
     static final int FREE_FILLS = 100;
     static final long BURST_NS = TimeUnit.SECONDS.toNanos(40);
 
@@ -20,14 +20,14 @@ public final class FillLimits
     private final long fillsPerSecond;
     private final EpochClock clock;
 
-    /** With {@link RateLimits#NONE} nothing is rejected. */
+    /** A limit of {@link RateLimits#NONE} disables the limiter. */
     public FillLimits(final long fillsPerSecond, final EpochClock clock)
     {
         this.fillsPerSecond = fillsPerSecond;
         this.clock = clock;
     }
 
-    /** Throws 429 while the account has used more than its share. */
+    /** Throws HTTP 429 while the account is over its fill limit. */
     public synchronized void require(final long accountId)
     {
         final long excessNs = debts.debtNs(accountId, nowNs()) - BURST_NS;
@@ -37,7 +37,7 @@ public final class FillLimits
         }
     }
 
-    /** Counts the fills of one command. */
+    /** Charges the fills of one command. */
     public void charge(final long accountId, final int fills)
     {
         if (fills > FREE_FILLS && RateLimits.NONE != fillsPerSecond)

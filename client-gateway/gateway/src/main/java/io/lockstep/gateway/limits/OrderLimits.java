@@ -7,36 +7,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** New orders of each account within 10 seconds and within a day in UTC. Any thread. */
+/** Limits the new orders of each account per 10 seconds and per UTC day. Thread-safe. */
 public final class OrderLimits
 {
     private final Map<Long, Usage> usages = new ConcurrentHashMap<>();
     private final RateLimits limits;
     private final EpochClock clock;
 
-    /** Of one account. Guarded by itself. */
+    /** The counters of one account, guarded by this object's monitor. */
     private static final class Usage
     {
         private final WindowCount tenSeconds = new WindowCount(TimeUnit.SECONDS.toMillis(10));
         private final WindowCount day = new WindowCount(TimeUnit.DAYS.toMillis(1));
     }
 
-    /**
-     * How many orders an account has sent.
-     *
-     * @param inTenSeconds that are now.
-     * @param inDay        that is today.
-     */
+    /** An account's new orders in the current 10-second window and the current UTC day. */
     public record Counts(long inTenSeconds, long inDay)
     {
     }
 
-    /**
-     * Nobody has sent an order yet.
-     *
-     * @param limits of one account.
-     * @param clock  of the spans of time.
-     */
     public OrderLimits(final RateLimits limits, final EpochClock clock)
     {
         this.limits = limits;
@@ -44,11 +33,8 @@ public final class OrderLimits
     }
 
     /**
-     * Count new orders; refused with 429 when that would be too many, and then none of them counts.
-     *
-     * @param accountId that sends them.
-     * @param orders    new ones; 0 to look only.
-     * @return how many there are then.
+     * Counts new orders and returns the totals; 0 orders only reads them. Throws HTTP 429, and counts none, if they
+     * would exceed a limit.
      */
     public Counts use(final long accountId, final int orders)
     {
@@ -62,11 +48,6 @@ public final class OrderLimits
         }
     }
 
-    /**
-     * What they are counted against.
-     *
-     * @return the limits.
-     */
     public RateLimits limits()
     {
         return limits;

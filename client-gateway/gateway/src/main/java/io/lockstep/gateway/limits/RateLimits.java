@@ -1,17 +1,15 @@
 package io.lockstep.gateway.limits;
 
 /**
- * How much may be asked for. Immutable.
+ * The gateway's configured rate limits. {@link #NONE} disables a limit.
  *
- * @param weightPerMinute     request weight of one address; {@link #NONE} for any.
- * @param ordersPerTenSeconds new orders of one account; {@link #NONE} for any.
- * @param ordersPerDay        new orders of one account; {@link #NONE} for any.
- * @param fillsPerSecond      of one account, as {@link FillLimits} counts them; {@link #NONE} for any.
+ * @param weightPerMinute request weight per IP address.
+ * @param ordersPerTenSeconds new orders per account.
+ * @param ordersPerDay new orders per account.
+ * @param fillsPerSecond fills per account, as {@link FillLimits} counts them.
  */
 public record RateLimits(long weightPerMinute, long ordersPerTenSeconds, long ordersPerDay, long fillsPerSecond)
 {
-    /** No limit. */
     public static final long NONE = 0;
-    /** Nobody is held to anything. */
     public static final RateLimits UNLIMITED = new RateLimits(NONE, NONE, NONE, NONE);
 }

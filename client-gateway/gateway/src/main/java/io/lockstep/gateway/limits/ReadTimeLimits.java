@@ -7,14 +7,14 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A token bucket for the processor time that each client's queries take of the read model's thread. Most queries are
- * short and free. Those that grow with an account, such as a page out of a million open orders, are not. Only the read
- * model's thread calls it.
+ * Limits the CPU time that each client's queries use on the read model's thread, with a token bucket. Short queries are
+ * free. Queries that grow with the account, such as a page out of a million open orders, are charged. Confined to the
+ * read model's thread.
  */
 public final class ReadTimeLimits
 {
     static final long FREE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** A client earns a nanosecond of the thread in this many. */
+    /** A client may use one part in this many of the thread's time. */
     static final long SHARE = 100;
     static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -22,7 +22,7 @@ public final class ReadTimeLimits
     private final NanoClock clock;
     private final NanoClock threadClock;
 
-    /** Limits by the processor time of the calling thread, which leaves out pauses that are not the client's doing. */
+    /** Measures thread CPU time, so that clients are not charged for GC pauses or preemption. */
     public ReadTimeLimits()
     {
         this(System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
@@ -34,12 +34,7 @@ public final class ReadTimeLimits
         this.threadClock = threadClock;
     }
 
-    /**
-     * Run a query, or throw 429 while the client has used more than its share.
-     *
-     * @param clientId that asks.
-     * @param query    to run.
-     */
+    /** Runs a query and charges its CPU time. Throws HTTP 429 while the client is over its share. */
     public void run(final long clientId, final Runnable query)
     {
         final long nowNs = clock.nanoTime();

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.limits;
 
-/** Counts within a fixed span of time, and begins at 0 in the next. One thread at a time. */
+/** A fixed-window counter: it resets to 0 at the start of each window. Not thread-safe. */
 final class WindowCount
 {
     private final long lengthMs;
@@ -29,7 +29,7 @@ final class WindowCount
         return add(nowMs, 0);
     }
 
-    /** Rounded up, at least 1. */
+    /** Seconds until the window ends, rounded up; at least 1. */
     long secondsLeft(final long nowMs)
     {
         return (lengthMs - nowMs % lengthMs + 999) / 1_000;

@@ -1,4 +1,2 @@
-/**
- * How much one client may ask for: request weight of an address, orders of an account.
- */
+/** Per-client rate limiters: request weight per IP address, orders and fills per account, and query CPU time. */
 package io.lockstep.gateway.limits;

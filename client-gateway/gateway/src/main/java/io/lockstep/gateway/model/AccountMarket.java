@@ -6,8 +6,8 @@ import io.lockstep.projection.OrderView;
 import java.util.function.UnaryOperator;
 
 /**
- * One account's open orders, last closed orders and last trades in one instrument. A history is created with its first
- * entry. Not thread-safe.
+ * One account's open orders, recent closed orders and recent trades in one instrument. Each history is allocated with
+ * its first entry. Not thread-safe.
  */
 final class AccountMarket
 {
@@ -17,26 +17,26 @@ final class AccountMarket
     private History<OrderEntry> closedOrders;
     private History<AccountTrade> trades;
 
-    /** The history that is missing may be null. */
+    /** {@code missing} is null if the model has the account's full history. */
     AccountMarket(final int instrumentId, final MissingHistory missing)
     {
         this.instrumentId = instrumentId;
         this.missing = missing;
     }
 
-    /** For reading only. */
+    /** Do not modify the result: it may be a temporary empty history. */
     History<OrderEntry> closedOrders()
     {
         return null != closedOrders ? closedOrders : History.lacking(missing, MissingHistory::orderId, true);
     }
 
-    /** For reading only. */
+    /** Do not modify the result: it may be a temporary empty history. */
     History<AccountTrade> trades()
     {
         return null != trades ? trades : History.lacking(missing, MissingHistory::tradeId, true);
     }
 
-    /** Returns the order of any account that was evicted, or null. */
+    /** Adds a closed order. Returns the evicted order, which may belong to any account, or null. */
     OrderEntry add(final HistoryPool<OrderEntry> pool, final OrderView closed)
     {
         closedOrders = closedOrders();
@@ -67,7 +67,7 @@ final class AccountMarket
         }
     }
 
-    /** An order's trades are all kept when they add up to its filled quantity. */
+    /** No trade of an order has been evicted if the retained trades add up to its filled quantity. */
     boolean hasAllTradesOf(final OrderView order)
     {
         return null != order && instrumentId == order.instrumentId() &&

@@ -11,29 +11,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/**
- * Deposits and withdrawals of one account, and its balances at the end of each day. Mutable; only the read model's
- * thread touches it.
- */
+/** One account's recent deposits, withdrawals and end-of-day balances. Confined to the read model's thread. */
 public final class AccountMoney
 {
-    /** Deposits kept of one account, and withdrawals. */
+    /** Deposits retained per account; the same limit applies to withdrawals. */
     static final int MAX_MOVEMENTS = 1_000;
-    /** Deposits and withdrawals kept of all accounts. */
+    /** Deposits and withdrawals retained across all accounts. */
     static final int MAX_ALL_MOVEMENTS = 100_000;
-    /** Days kept of one account, of those on which its balances changed. */
+    /** End-of-day balances retained per account. Days without a balance change take no entry. */
     static final int MAX_DAYS = 31;
-    /** Days kept of all accounts. */
+    /** End-of-day balances retained across all accounts. */
     static final int MAX_ALL_DAYS = 100_000;
     static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
     private MissingHistory missing;
-    /** Each is null until it has an entry. */
+    /** Each history is null until its first entry. */
     private History<MoneyMovement> deposits;
     private History<MoneyMovement> withdrawals;
     private History<DayBalances> days;
 
-    /** What all accounts share. */
+    /** The history pools that all accounts share. */
     static final class Pools
     {
         private final HistoryPool<MoneyMovement> movements = new HistoryPool<>(MAX_MOVEMENTS, MAX_ALL_MOVEMENTS);
@@ -59,7 +56,7 @@ public final class AccountMoney
         return null != days ? days : new History<>();
     }
 
-    /** Money came in or left. What went between accounts and what was corrected is neither. */
+    /** Records a deposit or withdrawal. Transfers between accounts and corrections are ignored. */
     void changed(final Pools pools, final BalanceChangedDecoder event, final long eventSeq, final long timeNs)
     {
         final BalanceReason reason = event.reason();
@@ -78,12 +75,12 @@ public final class AccountMoney
             case WITHDRAWAL_SETTLE, WITHDRAWAL_RELEASE -> complete(event.transferId(), reason, timeNs);
             default ->
             {
-                // Nothing to list.
+                // Neither a deposit nor a withdrawal.
             }
         }
     }
 
-    /** The money that was held has left, or has come back. */
+    /** Marks a held withdrawal as settled or released. */
     private void complete(final String transferId, final BalanceReason reason, final long timeNs)
     {
         orEmpty(withdrawals).replace(
@@ -94,7 +91,7 @@ public final class AccountMoney
                 held.timeNs(), timeNs));
     }
 
-    /** The balances of the account are about to change. */
+    /** Saves the end-of-day balances before the first balance change of a new day. */
     void beforeChange(final Pools pools, final AccountView account, final long timeNs)
     {
         final long lastChangeNs = account.updateTimeNs();
@@ -105,7 +102,7 @@ public final class AccountMoney
         }
     }
 
-    /** The past that the model lacks; null for none. */
+    /** The history that this account lacks after a start from a node snapshot, or null. */
     MissingHistory missing()
     {
         return missing;
@@ -133,12 +130,8 @@ public final class AccountMoney
     }
 
     /**
-     * Deposits or withdrawals, the newest first.
-     *
-     * @param isDeposit whether deposits are wanted.
-     * @param query     when they began, and how many at most.
-     * @param filter    which of them.
-     * @return them; not whole when some that are no longer kept may belong to the page.
+     * Returns a page of deposits or withdrawals, newest first. The query's times apply to the start of a movement. The
+     * page is not whole if evicted entries could belong to it.
      */
     public HistoryPage<MoneyMovement> movements(
         final boolean isDeposit, final HistoryQuery query, final Predicate<MoneyMovement> filter)
@@ -154,11 +147,8 @@ public final class AccountMoney
     }
 
     /**
-     * Balances at the end of a day.
-     *
-     * @param day     since the epoch, in UTC.
-     * @param account that this belongs to.
-     * @return them; null when there were none yet, or when they are no longer kept.
+     * Returns the balances at the end of a UTC day, counted from the epoch. Returns null if the account had none yet or
+     * they were evicted.
      */
     public Collection<BalanceView> atEndOf(final long day, final AccountView account)
     {

@@ -3,17 +3,10 @@ package io.lockstep.gateway.model;
 import io.lockstep.projection.OrderState;
 
 /**
- * One account's side of a fill. Immutable.
+ * One account's side of a trade.
  *
- * @param trade        the fill.
- * @param instrumentId where.
- * @param orderId      of this side.
- * @param orderListId  list of that order, or {@link OrderState#NO_LIST}.
- * @param fee          minor units of the fee asset; negative is a rebate.
- * @param feeAssetId   that the fee was taken from.
- * @param isBuyer      which side.
- * @param isMaker      whether this side was in the book.
- * @param eventSeq     of the fill.
+ * @param orderListId the order's list, or {@link OrderState#NO_LIST}.
+ * @param fee in minor units of the fee asset; negative for a rebate.
  */
 public record AccountTrade(
     TradeView trade,
@@ -36,12 +29,7 @@ public record AccountTrade(
             image.value(feeAssetId), image.value(isBuyer), image.value(isMaker), image.value(eventSeq));
     }
 
-    /**
-     * The same fill, with what only the order tells.
-     *
-     * @param listId of that order's list, or {@link OrderState#NO_LIST}.
-     * @return the fill.
-     */
+    /** Returns a copy with the given order list id, which a stored trade row lacks. */
     public AccountTrade inList(final long listId)
     {
         return new AccountTrade(

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * One account: balances, open orders, and of each market the last ended orders and the last trades. Mutable; only the
- * read model's thread touches it.
+ * One account in the read model: its balances and, per market, its open orders, recent closed orders and recent trades.
+ * Confined to the read model's thread.
  */
 public final class AccountView
 {
@@ -29,7 +29,7 @@ public final class AccountView
     private final long accountId;
     private final OrderStore orders;
     private final AccountMoney money = new AccountMoney();
-    /** The fields of each {@link BalanceView}, sorted by asset id. There may be millions of accounts. */
+    /** The fields of each {@link BalanceView}, sorted by asset id. Packed because there may be millions of accounts. */
     private long[] balances = NO_BALANCES;
     /** Sorted by instrument id. */
     private AccountMarket[] markets = NO_MARKETS;
@@ -44,110 +44,61 @@ public final class AccountView
         this.accountId = accountId;
     }
 
-    /**
-     * Whose this is.
-     *
-     * @return the account id.
-     */
     public long accountId()
     {
         return accountId;
     }
 
-    /**
-     * Whether it may trade.
-     *
-     * @return the status.
-     */
     public AccountStatus status()
     {
         return status;
     }
 
-    /**
-     * Which rates it pays.
-     *
-     * @return the fee group; 0 for the instruments' own rates.
-     */
+    /** Group 0 pays each instrument's own fee rates. */
     public int feeGroupId()
     {
         return feeGroupId;
     }
 
-    /**
-     * When a balance last changed.
-     *
-     * @return nanoseconds since the epoch; 0 for never.
-     */
+    /** Epoch time of the last balance change; 0 if there was none. */
     public long updateTimeNs()
     {
         return updateTimeNs;
     }
 
-    /**
-     * All balances that ever changed.
-     *
-     * @return them by asset id.
-     */
+    /** Every balance that has ever changed, sorted by asset id. */
     public Collection<BalanceView> balances()
     {
         return IntStream.range(0, balanceCount()).mapToObj(this::balanceAt).toList();
     }
 
-    /**
-     * One balance.
-     *
-     * @param assetId of the asset.
-     * @return the balance, zero when it never changed.
-     */
+    /** Returns a zero balance for an asset that the account has never held. */
     public BalanceView balance(final int assetId)
     {
         final int index = indexOfBalance(assetId);
         return index < 0 ? new BalanceView(assetId, 0, 0, 0) : balanceAt(index);
     }
 
-    /**
-     * Find an order, open or closed lately.
-     *
-     * @param orderId of it.
-     * @return the order, or null.
-     */
+    /** Returns an open or recently closed order of this account, or null. */
     public OrderState order(final long orderId)
     {
         return own(orderId);
     }
 
-    /**
-     * Find an order, open or closed lately; with several that had the id, the last.
-     *
-     * @param clientOrderId of it.
-     * @return the order, or null.
-     */
+    /** Returns the latest open or recently closed order with this client order id, or null. */
     public OrderState order(final String clientOrderId)
     {
         return orders.order(accountId, clientOrderId);
     }
 
-    /**
-     * Find the order whose place another took.
-     *
-     * @param orderId of the order that took it.
-     * @return the order that ended, or null when there is none or it is no longer kept.
-     */
+    /** Returns the order that the given order replaced; null if there is none or it was evicted. */
     public OrderState replacedBy(final long orderId)
     {
         final OrderView order = own(orderId);
         return null == order ? null : own(order.replacedOrderId());
     }
 
-    /**
-     * Orders that ended by one command.
-     *
-     * @param reasons       of their end.
-     * @param beginEventSeq first event of the command.
-     * @param endEventSeq   last event of the command.
-     * @return them by id.
-     */
+    /** Returns the orders that closed for one of the reasons within an inclusive event range, sorted by id. */
     public List<OrderState> closedOrders(
         final Set<CloseReason> reasons, final long beginEventSeq, final long endEventSeq)
     {
@@ -167,37 +118,20 @@ public final class AccountView
         return found;
     }
 
-    /**
-     * Whether an order has changed after an event.
-     *
-     * @param orderId  of it.
-     * @param eventSeq of the event.
-     * @return true if so; false when it has not, or is not kept.
-     */
+    /** Returns false for an order that is unknown or evicted. */
     public boolean hasChangedAfter(final long orderId, final long eventSeq)
     {
         final OrderView order = own(orderId);
         return null != order && order.updateEventSeq() > eventSeq;
     }
 
-    /**
-     * Whether an order is open.
-     *
-     * @param orderId of it.
-     * @return true if so.
-     */
     public boolean isOpen(final long orderId)
     {
         final OrderView order = own(orderId);
         return null != order && order.isOpen();
     }
 
-    /**
-     * Open orders.
-     *
-     * @param filter which.
-     * @return them by id.
-     */
+    /** Returns the matching open orders, sorted by id. */
     public List<OrderState> openOrders(final Predicate<OrderState> filter)
     {
         final List<OrderState> found = new ArrayList<>();
@@ -215,24 +149,13 @@ public final class AccountView
         return found;
     }
 
-    /**
-     * How many orders are open in an instrument.
-     *
-     * @param instrumentId of it.
-     * @return their number.
-     */
     public int openOrderCount(final int instrumentId)
     {
         final int index = indexOfMarket(instrumentId);
         return index < 0 ? 0 : markets[index].openOrders.size();
     }
 
-    /**
-     * Orders, open or ended lately.
-     *
-     * @param query which.
-     * @return a page of them.
-     */
+    /** Returns a page of open and recently closed orders. */
     public HistoryPage<OrderState> orders(final HistoryQuery query)
     {
         final PageCollector<OrderEntry> collector = new PageCollector<>(query);
@@ -244,12 +167,7 @@ public final class AccountView
         return collector.page(OrderEntry::order);
     }
 
-    /**
-     * Last trades.
-     *
-     * @param query which.
-     * @return a page of them.
-     */
+    /** Returns a page of recent trades. */
     public HistoryPage<AccountTrade> trades(final HistoryQuery query)
     {
         final PageCollector<AccountTrade> collector = new PageCollector<>(query);
@@ -260,11 +178,7 @@ public final class AccountView
         return collector.page((trade) -> trade);
     }
 
-    /**
-     * Deposits, withdrawals, and balances of the last days.
-     *
-     * @return them, to be read at once.
-     */
+    /** A live view; read it before the next event is applied. */
     public AccountMoney money()
     {
         return money;
@@ -276,7 +190,7 @@ public final class AccountView
         feeGroupId = newFeeGroupId;
     }
 
-    /** A leg with a version that is not newer is no leg, and is left out. Returns versions missed in between. */
+    /** Applies a balance leg, unless its version is stale. Returns the number of versions skipped. */
     long leg(final int assetId, final long available, final long held, final long version, final long timeNs)
     {
         final long previous = balance(assetId).version();
@@ -351,7 +265,7 @@ public final class AccountView
         return null != order && accountId == order.accountId() ? order : null;
     }
 
-    /** Creates the market at its first use. */
+    /** Creates the market on first use. */
     AccountMarket market(final int instrumentId)
     {
         final int index = indexOfMarket(instrumentId);
@@ -367,7 +281,7 @@ public final class AccountView
         return markets[at];
     }
 
-    /** Every market in which it ever had an order, by instrument id. */
+    /** Every market in which the account has ever had an order, sorted by instrument id. */
     List<AccountMarket> markets()
     {
         return List.of(markets);
@@ -378,7 +292,7 @@ public final class AccountView
         final List<AccountMarket> wanted = new ArrayList<>();
         if (null != money.missing())
         {
-            // Stands for the markets that occur only in the missing history.
+            // A placeholder for markets whose orders all lie in the missing history.
             wanted.add(new AccountMarket(HistoryQuery.EVERYWHERE, money.missing()));
         }
         for (final AccountMarket market : markets)
@@ -391,13 +305,13 @@ public final class AccountView
         return wanted;
     }
 
-    /** The last event that it had when its image was made; that and earlier ones must not change it again. */
+    /** The last event applied to this account before it was saved. Replay skips events up to this one. */
     long restoredEventSeq()
     {
         return restoredEventSeq;
     }
 
-    /** All but orders and trades. */
+    /** Saves or loads the account, except its orders and trades. */
     void image(final ModelImage image, final AccountMoney.Pools moneyPools, final long eventSeq)
     {
         restoredEventSeq = image.value(image.isReading() ? 0 : eventSeq);

@@ -1,14 +1,12 @@
 package io.lockstep.gateway.model;
 
 /**
- * Fills that one arriving order made at one price, one after the other. Immutable.
+ * Consecutive fills of one taker order at one price.
  *
- * @param firstTradeId id of the first fill, and of the aggregate.
- * @param lastTradeId  id of the last fill.
- * @param price        mantissa of the instrument.
- * @param quantity     of all fills, mantissa of the instrument; an order's quantity fits in a long, and so does this.
- * @param timeNs       nanoseconds since the epoch.
- * @param buyerIsMaker whether the buyer's orders were in the book.
+ * @param firstTradeId also the id of the aggregate.
+ * @param price a mantissa at the instrument's price scale.
+ * @param quantity the sum of the fills, a mantissa; it cannot overflow, since the order's quantity fits in a long.
+ * @param timeNs epoch time.
  */
 public record AggregateTrade(
     long firstTradeId, long lastTradeId, long price, long quantity, long timeNs, boolean buyerIsMaker)

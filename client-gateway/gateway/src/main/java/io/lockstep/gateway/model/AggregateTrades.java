@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** The last aggregate trades of one instrument. Mutable; only the read model's thread touches it. */
+/** The recent aggregate trades of one instrument. Confined to the read model's thread. */
 public final class AggregateTrades
 {
-    /** Instead of the arriving order's id, for trades of an auction, where no order arrives. */
+    /** The taker order id of auction trades, which have no taker. */
     public static final long NO_TAKER = 0;
 
     private final Deque<AggregateTrade> trades = new ArrayDeque<>(2);
@@ -21,10 +21,8 @@ public final class AggregateTrades
     }
 
     /**
-     * A page of them.
-     *
-     * @param query which; of whatever order.
-     * @return them, oldest first; not whole when some that are no longer kept may belong to it.
+     * Returns a page, oldest first, ignoring the query's order id. It is not whole if evicted trades could belong to
+     * it.
      */
     public HistoryPage<AggregateTrade> page(final HistoryQuery query)
     {
@@ -34,7 +32,7 @@ public final class AggregateTrades
             wanted, lastForgotten.firstTradeId(), lastForgotten.lastTradeId(), lastForgotten.timeNs());
     }
 
-    /** The newest, which the next trade may still extend; null before the first. */
+    /** The newest aggregate, which the next trade may still extend; null before the first trade. */
     public AggregateTrade last()
     {
         return trades.peekLast();
@@ -74,7 +72,7 @@ public final class AggregateTrades
         }
     }
 
-    /** Trades may be missing, up to this one. */
+    /** Marks the trades up to and including {@code last} as unavailable. */
     void miss(final TradeView last)
     {
         lastForgotten = new AggregateTrade(

@@ -1,12 +1,11 @@
 package io.lockstep.gateway.model;
 
 /**
- * A balance at one moment, minor units of its asset. Immutable.
+ * An account's balance of one asset, in minor units.
  *
- * @param assetId   of the asset.
- * @param available to trade with and to withdraw.
- * @param held      by open orders and pending withdrawals.
- * @param version   rises by 1 with each change.
+ * @param available free for new orders and withdrawals.
+ * @param held reserved by open orders and pending withdrawals.
+ * @param version increases by 1 with each change.
  */
 public record BalanceView(int assetId, long available, long held, long version)
 {

@@ -15,29 +15,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Price levels and last trades of one instrument. Mutable; only the read model's thread touches it, but for
- * {@link #isAt}.
+ * The price levels, recent trades and trade statistics of one instrument. Confined to the read model's thread, except
+ * for {@link #isAt}.
  */
 public final class BookView
 {
     /** Receives price levels, best first. */
     public interface LevelVisitor
     {
-        /**
-         * One level.
-         *
-         * @param price    mantissa of the instrument.
-         * @param quantity of all its orders, mantissa of the instrument; it may be more than a long holds.
-         */
+        /** Price and total quantity are mantissas at the instrument's scales. The total may exceed a {@code long}. */
         void onLevel(long price, BigInteger quantity);
     }
 
     private static final int MAX_AGGREGATES = 5_000;
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
-    /** Slices of 33 s fit in a day. */
+    /** Enough slices to cover a day at a resolution of 33 s. */
     private static final int MAX_DAY_SLICES = 2_700;
     private static final long AVERAGE_MS = TimeUnit.MINUTES.toMillis(5);
-    /** Slices of a second fit in five minutes. */
+    /** Enough slices to cover five minutes at a resolution of one second. */
     private static final int MAX_AVERAGE_SLICES = 300;
 
     private TreeMap<Long, Level> bids = new TreeMap<>(Collections.reverseOrder());
@@ -53,7 +48,7 @@ public final class BookView
     private long lastForgottenTradeId = -1;
     private long lastForgottenTradeNs = -1;
 
-    /** All orders at one price, as far as they show. */
+    /** The displayed quantity and the number of orders at one price. */
     private static final class Level
     {
         private final MantissaSum quantity = new MantissaSum();
@@ -66,34 +61,19 @@ public final class BookView
         this.candles = new Candles(candlePool);
     }
 
-    /**
-     * The event that changed the levels last.
-     *
-     * @return its eventSeq, or 0.
-     */
+    /** The sequence of the last event that changed a price level, or 0. */
     public long lastUpdateId()
     {
         return lastUpdateId.getPlain();
     }
 
-    /**
-     * Whether the levels are still those of an update. Any thread may ask.
-     *
-     * @param updateId that was the last when they were read.
-     * @return true if nothing has changed them since.
-     */
+    /** Whether no level has changed since the given {@link #lastUpdateId()}. Callable from any thread. */
     public boolean isAt(final long updateId)
     {
         return updateId == lastUpdateId.getAcquire();
     }
 
-    /**
-     * Visit levels, best first.
-     *
-     * @param side    of the book.
-     * @param limit   levels at most.
-     * @param visitor to call.
-     */
+    /** Visits up to {@code limit} levels, best first. */
     public void levels(final Side side, final int limit, final LevelVisitor visitor)
     {
         int left = limit;
@@ -107,38 +87,21 @@ public final class BookView
         }
     }
 
-    /**
-     * Find one level.
-     *
-     * @param side  of the book.
-     * @param price mantissa of the instrument.
-     * @return quantity of all its orders, mantissa of the instrument; zero when there are none.
-     */
+    /** The total displayed quantity at a price, as a mantissa; zero for an empty level. */
     public BigInteger quantity(final Side side, final long price)
     {
         final Level level = (Side.BUY == side ? bids : asks).get(price);
         return null == level ? BigInteger.ZERO : level.quantity.value();
     }
 
-    /**
-     * Count the orders of one level.
-     *
-     * @param side  of the book.
-     * @param price mantissa of the instrument.
-     * @return orders that show something there.
-     */
+    /** The number of orders with displayed quantity at a price. */
     public int orderCount(final Side side, final long price)
     {
         final Level level = (Side.BUY == side ? bids : asks).get(price);
         return null == level ? 0 : level.orderCount;
     }
 
-    /**
-     * The last trades.
-     *
-     * @param limit trades at most.
-     * @return them, oldest first.
-     */
+    /** Returns the latest {@code limit} trades, oldest first. */
     public List<TradeView> trades(final int limit)
     {
         final List<TradeView> latest = new ArrayList<>(Math.min(limit, trades.size()));
@@ -152,10 +115,8 @@ public final class BookView
     }
 
     /**
-     * A page of trades.
-     *
-     * @param query which; of whatever order.
-     * @return them, oldest first; not whole when some that are no longer kept may belong to it.
+     * Returns a page, oldest first, ignoring the query's order id. It is not whole if evicted trades could belong to
+     * it.
      */
     public HistoryPage<TradeView> trades(final HistoryQuery query)
     {
@@ -164,43 +125,25 @@ public final class BookView
             lastForgottenTradeId, lastForgottenTradeId, lastForgottenTradeNs);
     }
 
-    /**
-     * The last trades, with the fills of one order at one price put together.
-     *
-     * @return them, to be read at once.
-     */
+    /** A live view; read it before the next event is applied. */
     public AggregateTrades aggregateTrades()
     {
         return aggregateTrades;
     }
 
-    /**
-     * Sum up the trades of the last 24 hours.
-     *
-     * @param nowMs milliseconds since the epoch.
-     * @return what they come to.
-     */
+    /** Trade statistics of the 24 hours before the epoch time {@code nowMs}. */
     public TradeSummary lastDay(final long nowMs)
     {
         return day.summary(nowMs);
     }
 
-    /**
-     * Sum up the trades of the last five minutes.
-     *
-     * @param nowMs milliseconds since the epoch.
-     * @return what they come to.
-     */
+    /** Trade statistics of the five minutes before the epoch time {@code nowMs}. */
     public TradeSummary lastFiveMinutes(final long nowMs)
     {
         return fiveMinutes.summary(nowMs);
     }
 
-    /**
-     * Candles of all intervals.
-     *
-     * @return them, to be read at once.
-     */
+    /** A live view; read it before the next event is applied. */
     public Candles candles()
     {
         return candles;
@@ -244,13 +187,13 @@ public final class BookView
         candles.add(trade);
     }
 
-    /** The last event that it had when its image was made; that and earlier ones must not change its trades again. */
+    /** The last event applied to this book before it was saved. Replay skips trades up to this event. */
     long restoredEventSeq()
     {
         return restoredEventSeq;
     }
 
-    /** All but the levels, which follow from the open orders. */
+    /** Saves or loads the book, except its levels, which are rebuilt from the open orders. */
     void image(final ModelImage image, final long eventSeq)
     {
         restoredEventSeq = image.value(image.isReading() ? 0 : eventSeq);
@@ -264,7 +207,7 @@ public final class BookView
         candles.image(image);
     }
 
-    /** Trades may be missing, up to this one. */
+    /** Marks the trades up to and including {@code last} as unavailable. */
     void miss(final TradeView last)
     {
         lastForgottenTradeId = last.tradeId();
@@ -275,7 +218,7 @@ public final class BookView
         candles.miss(last);
     }
 
-    /** Become another book, which is not to be used any more. */
+    /** Takes over the contents of another book, which must not be used afterwards. */
     void take(final BookView other)
     {
         bids = other.bids;

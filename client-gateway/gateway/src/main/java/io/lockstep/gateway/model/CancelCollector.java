@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public final class CancelCollector
 {
-    /** Bounds the answer to about 40 MB. */
+    /** Bounds the response to about 40 MB. */
     public static final int MAX_ORDERS = 100_000;
 
     private final List<OrderView> orders = new ArrayList<>();
@@ -24,7 +24,7 @@ public final class CancelCollector
 
     void onClosed(final OrderView order, final OrderListView doneList)
     {
-        // The other orders of a list are cancelled with the first.
+        // Cancelling one order of a list closes the others with the reason ORDER_LIST.
         if (!isFull() &&
             (CloseReason.MASS_CANCEL == order.closeReason() || CloseReason.ORDER_LIST == order.closeReason()))
         {
@@ -36,17 +36,13 @@ public final class CancelCollector
         }
     }
 
-    /** @return whether later orders were left out. */
+    /** Whether the limit is reached, so that further orders are dropped. */
     public boolean isFull()
     {
         return MAX_ORDERS == orders.size();
     }
 
-    /**
-     * @param beginEventSeq first event of a command.
-     * @param endEventSeq   its last event.
-     * @return the orders that it closed, by id.
-     */
+    /** Returns the orders closed within a command's inclusive event range, sorted by id. */
     public List<OrderState> orders(final long beginEventSeq, final long endEventSeq)
     {
         return orders.stream()
@@ -56,10 +52,7 @@ public final class CancelCollector
             .toList();
     }
 
-    /**
-     * @param orderListId of a collected order.
-     * @return its list, or null.
-     */
+    /** Returns the list of a collected order, or null. */
     public OrderListView list(final long orderListId)
     {
         return lists.get(orderListId);

@@ -3,22 +3,9 @@ package io.lockstep.gateway.model;
 import java.math.BigInteger;
 
 /**
- * Trades of one instrument in one interval. Without trades the ids are -1 and all prices are the last one before.
- * Immutable.
- *
- * @param openTimeMs          first moment, milliseconds since the epoch.
- * @param closeTimeMs         last moment, milliseconds since the epoch.
- * @param openPrice           of the first trade, mantissa of the instrument.
- * @param highPrice           the highest.
- * @param lowPrice            the lowest.
- * @param closePrice          of the last trade.
- * @param quantity            traded, mantissa of the instrument.
- * @param quoteAmount         paid, minor units of the quote asset.
- * @param takerBuyQuantity    traded when a buyer took, mantissa of the instrument.
- * @param takerBuyQuoteAmount paid when a buyer took, minor units of the quote asset.
- * @param count               trades.
- * @param firstTradeId        id of the first.
- * @param lastTradeId         id of the last.
+ * An OHLCV candle (kline) of one instrument. Times are inclusive epoch times. Prices and quantities are mantissas at
+ * the instrument's scales; quote amounts are minor units. In a candle without trades, the trade ids are -1 and all
+ * prices equal the previous close.
  */
 public record Candle(
     long openTimeMs,

@@ -6,46 +6,29 @@ import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a candle is. Months are those of the calendar, and weeks begin on Monday. All others begin at multiples of
- * their length since the epoch.
+ * A candle length. Months are calendar months, and weeks begin on Monday. All other intervals are aligned to the epoch.
  */
 public enum CandleInterval
 {
-    /** A second. */
     SECOND_1("1s", TimeUnit.SECONDS, 1),
-    /** A minute. */
     MINUTE_1("1m", TimeUnit.MINUTES, 1),
-    /** 3 minutes. */
     MINUTE_3("3m", TimeUnit.MINUTES, 3),
-    /** 5 minutes. */
     MINUTE_5("5m", TimeUnit.MINUTES, 5),
-    /** 15 minutes. */
     MINUTE_15("15m", TimeUnit.MINUTES, 15),
-    /** 30 minutes. */
     MINUTE_30("30m", TimeUnit.MINUTES, 30),
-    /** An hour. */
     HOUR_1("1h", TimeUnit.HOURS, 1),
-    /** 2 hours. */
     HOUR_2("2h", TimeUnit.HOURS, 2),
-    /** 4 hours. */
     HOUR_4("4h", TimeUnit.HOURS, 4),
-    /** 6 hours. */
     HOUR_6("6h", TimeUnit.HOURS, 6),
-    /** 8 hours. */
     HOUR_8("8h", TimeUnit.HOURS, 8),
-    /** 12 hours. */
     HOUR_12("12h", TimeUnit.HOURS, 12),
-    /** A day. */
     DAY_1("1d", TimeUnit.DAYS, 1),
-    /** 3 days. */
     DAY_3("3d", TimeUnit.DAYS, 3),
-    /** A week. */
     WEEK_1("1w", TimeUnit.DAYS, 7),
-    /** A month of the calendar. */
     MONTH_1("1M", TimeUnit.DAYS, 0);
 
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
-    /** The first Monday since the epoch. */
+    /** The first Monday after the epoch. */
     private static final long MONDAY_MS = 4 * DAY_MS;
 
     private final String code;
@@ -57,12 +40,7 @@ public enum CandleInterval
         this.lengthMs = unit.toMillis(count);
     }
 
-    /**
-     * Find an interval.
-     *
-     * @param code of the dialect, such as 15m; 1m is a minute and 1M a month.
-     * @return the interval, or null.
-     */
+    /** Returns the interval with a Binance API code such as 15m, or null. 1m is a minute and 1M a month. */
     public static CandleInterval of(final String code)
     {
         for (final CandleInterval interval : values())
@@ -75,22 +53,14 @@ public enum CandleInterval
         return null;
     }
 
-    /**
-     * Name in the dialect.
-     *
-     * @return such as 15m.
-     */
+    /** The Binance API code, such as 15m. */
     public String code()
     {
         return code;
     }
 
     /**
-     * The beginning of the candle that a moment is in.
-     *
-     * @param timeMs   milliseconds since the epoch.
-     * @param offsetMs of the time zone, milliseconds ahead of UTC.
-     * @return milliseconds since the epoch.
+     * Returns the open time of the candle that contains a time. {@code offsetMs} is the time zone's offset from UTC.
      */
     public long beginOf(final long timeMs, final long offsetMs)
     {
@@ -103,12 +73,8 @@ public enum CandleInterval
     }
 
     /**
-     * The beginning of a candle some candles later.
-     *
-     * @param beginMs  of a candle, milliseconds since the epoch.
-     * @param count    of candles; negative for earlier ones.
-     * @param offsetMs of the time zone, milliseconds ahead of UTC.
-     * @return milliseconds since the epoch.
+     * Returns the open time {@code count} candles after the one that opens at {@code beginMs}; a negative count goes
+     * back.
      */
     public long shift(final long beginMs, final long count, final long offsetMs)
     {
@@ -117,7 +83,7 @@ public enum CandleInterval
             beginMs + count * lengthMs;
     }
 
-    /** Whether every candle is made of whole parts that begin at multiples of their length since the epoch. */
+    /** Whether candles of this interval can be merged exactly from epoch-aligned candles of length {@code partMs}. */
     boolean isMadeOf(final long partMs, final long offsetMs)
     {
         return 0 == offsetMs % partMs && 0 == (MONTH_1 == this ? DAY_MS : lengthMs) % partMs;

@@ -3,11 +3,11 @@ package io.lockstep.gateway.model;
 import java.util.List;
 
 /**
- * Candles that follow each other without a gap. Immutable.
+ * A run of consecutive candles.
  *
- * @param candles    oldest first; none before the first trade.
- * @param isWhole    false when trades that are no longer kept belong to the page; then it is empty.
- * @param keptFromMs all trades since are kept, milliseconds since the epoch.
+ * @param candles oldest first; there are none before the market's first trade.
+ * @param isWhole false if the page needs evicted candles; it is then empty.
+ * @param keptFromMs the epoch time from which the candles are complete.
  */
 public record CandlePage(List<Candle> candles, boolean isWhole, long keptFromMs)
 {

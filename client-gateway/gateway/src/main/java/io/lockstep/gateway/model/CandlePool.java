@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps the candles of all instruments within one limit: beyond it the longest series gives way. Mutable; only the read
- * model's thread touches it.
+ * Bounds the total number of candles of all instruments by evicting from the longest series. Confined to the read
+ * model's thread.
  */
 final class CandlePool
 {
@@ -48,7 +48,7 @@ final class CandlePool
         }
     }
 
-    /** With thousands of markets one series frees a single candle, which would not pay for the scan. */
+    /** Evicts from several series per scan: with thousands of markets, one series may free only a single candle. */
     private void evictFromLongest()
     {
         final int longest = all.stream().mapToInt(CandleSeries::size).max().orElseThrow();

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last candles of one instrument and one length, without those that have no trades. Mutable; only the read model's
- * thread touches it.
+ * The recent candles of one instrument and one interval. Candles without trades are not stored. Confined to the read
+ * model's thread.
  */
 final class CandleSeries
 {
-    /** Of the candles that are kept, this part is dropped at once. */
+    /** Each eviction drops one in this many of the retained candles. */
     private static final int DROPPED_PART = 8;
 
     private final List<TradeSums> candles = new ArrayList<>(2);
@@ -34,13 +34,13 @@ final class CandleSeries
         return candles.size();
     }
 
-    /** All trades from then on are kept. */
+    /** The epoch time from which the series is complete. */
     long keptFromMs()
     {
         return keptFromMs;
     }
 
-    /** Returns whether a new candle began. A clock that went back does not begin one. */
+    /** Returns whether the trade opened a new candle. A trade with an earlier time joins the newest candle. */
     boolean add(final long timeMs, final TradeView trade)
     {
         final long beginMs = timeMs - Math.floorMod(timeMs, lengthMs);
@@ -61,7 +61,7 @@ final class CandleSeries
         return candles.size() > maxCandles;
     }
 
-    /** Returns how many were dropped. */
+    /** Evicts a batch of the oldest candles and returns their number. */
     int dropOldest()
     {
         final List<TradeSums> dropped = candles.subList(0, Math.max(1, candles.size() / DROPPED_PART));
@@ -73,7 +73,7 @@ final class CandleSeries
         return count;
     }
 
-    /** The place of the first candle that begins then or later. */
+    /** The index of the first candle that opens at or after a time. */
     int indexOf(final long timeMs)
     {
         int low = 0;
@@ -93,13 +93,13 @@ final class CandleSeries
         return low;
     }
 
-    /** The last price before the candle at a place; 0 for none. */
+    /** The close price before the candle at an index; 0 if there is none. */
     long priceBefore(final int index)
     {
         return 0 == index ? previousPrice : candles.get(index - 1).closePrice;
     }
 
-    /** Add the candles from a place on that begin before a moment; returns the place of the next. */
+    /** Merges the candles from {@code index} on that open before {@code endMs}. Returns the next index. */
     int addTo(final TradeSums sums, final int index, final long endMs)
     {
         int next = index;
@@ -117,7 +117,7 @@ final class CandleSeries
         previousPrice = image.value(previousPrice);
     }
 
-    /** Trades may be missing, up to a moment. */
+    /** Marks the candles up to and including the one at {@code timeMs} as unavailable. */
     void miss(final long timeMs, final long price)
     {
         keptFromMs = timeMs - Math.floorMod(timeMs, lengthMs) + lengthMs;

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Candles of one instrument, of all intervals and in all time zones. Five lengths are kept, and the others are put
- * together from them. Mutable; only the read model's thread touches it.
+ * Aggregates the trades of one instrument into candles of any interval and time zone. Five base intervals are stored,
+ * and the others are merged from them on demand. Confined to the read model's thread.
  */
 public final class Candles
 {
-    /** Candles kept of all instruments together, some 70 MB. */
+    /** Candles retained across all instruments; about 70 MB. */
     static final int MAX_CANDLES = 300_000;
 
     private static final long NEVER = Long.MAX_VALUE;
 
     private final CandlePool pool;
-    /** The shortest first; each length is a multiple of the one before. */
+    /** The base intervals, shortest first. Each is a multiple of the previous one. */
     private final List<CandleSeries> lengths;
     private long firstTradeMs = NEVER;
     private long lastTradeMs;
@@ -24,7 +24,8 @@ public final class Candles
     Candles(final CandlePool pool)
     {
         this.pool = pool;
-        // An eighth leaves at once. What is left makes up 1,000 candles of each interval, and a window of 7 days.
+        // Eviction drops an eighth of a series. The rest must still cover 1,000 candles of each interval, and a 7-day
+        // window.
         this.lengths = List.of(
             pool.open(TimeUnit.SECONDS.toMillis(1), 2_000),
             pool.open(TimeUnit.MINUTES.toMillis(1), 12_000),
@@ -33,11 +34,7 @@ public final class Candles
             pool.open(TimeUnit.DAYS.toMillis(1), 50_000));
     }
 
-    /**
-     * When the last trade was made.
-     *
-     * @return milliseconds since the epoch; it may be ahead of the gateway's clock.
-     */
+    /** Epoch time of the last trade. It is cluster time, and may be ahead of the gateway's clock. */
     public long lastTradeMs()
     {
         return lastTradeMs;
@@ -55,13 +52,9 @@ public final class Candles
     }
 
     /**
-     * The newest candles, the one that is still open included.
+     * Returns the last {@code limit} candles, up to the one that contains the epoch time {@code nowMs}.
      *
-     * @param interval of each.
-     * @param offsetMs of the time zone in which they begin, whole minutes ahead of UTC.
-     * @param nowMs    milliseconds since the epoch; an earlier time for the newest until then.
-     * @param limit    candles at most.
-     * @return them.
+     * @param offsetMs the time zone's offset from UTC, in whole minutes.
      */
     public CandlePage newest(final CandleInterval interval, final long offsetMs, final long nowMs, final int limit)
     {
@@ -70,14 +63,9 @@ public final class Candles
     }
 
     /**
-     * The oldest candles that begin in a span of time.
+     * Returns the first {@code limit} candles that open within an inclusive range of epoch times.
      *
-     * @param interval of each.
-     * @param offsetMs of the time zone in which they begin, whole minutes ahead of UTC.
-     * @param startMs  first moment, milliseconds since the epoch.
-     * @param endMs    last moment, milliseconds since the epoch.
-     * @param limit    candles at most.
-     * @return them.
+     * @param offsetMs the time zone's offset from UTC, in whole minutes.
      */
     public CandlePage oldest(
         final CandleInterval interval, final long offsetMs, final long startMs, final long endMs, final int limit)
@@ -134,11 +122,10 @@ public final class Candles
     }
 
     /**
-     * Sum up the trades from a minute on.
+     * Returns trade statistics for a rolling window. The window starts later if its first candles were evicted.
      *
-     * @param openMs  first moment of a minute, milliseconds since the epoch.
-     * @param closeMs last moment, milliseconds since the epoch; not before the last trade.
-     * @return what they come to. It begins later when the trades of the first minutes are no longer kept.
+     * @param openMs epoch time, aligned to a minute.
+     * @param closeMs epoch time, not before the last trade.
      */
     public TradeSummary since(final long openMs, final long closeMs)
     {
@@ -148,7 +135,7 @@ public final class Candles
         for (int i = 0; i < lengths.size(); i++)
         {
             final CandleSeries series = lengths.get(i);
-            // Each length reaches to where the next longer one can take over.
+            // Use each base interval only up to the first boundary of the next longer one.
             final long partMs = i + 1 < lengths.size() ? lengths.get(i + 1).lengthMs() : 0;
             final long endMs = 0 == partMs ? Long.MAX_VALUE : beginMs + Math.floorMod(-beginMs, partMs);
             if (beginMs < endMs)
@@ -178,7 +165,7 @@ public final class Candles
         lastTradeMs = image.value(lastTradeMs);
     }
 
-    /** Trades may be missing, up to this one. */
+    /** Marks the trades up to and including {@code last} as unavailable. */
     void miss(final TradeView last)
     {
         firstTradeMs = 0;

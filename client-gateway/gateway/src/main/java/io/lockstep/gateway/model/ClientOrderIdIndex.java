@@ -5,10 +5,10 @@ import io.lockstep.projection.OrderView;
 
 import java.security.SecureRandom;
 
-/** Finds an order by its account and client order id. An id names one order at a time. Not thread-safe. */
+/** Indexes orders by account and client order id. An id maps to one order at a time. Not thread-safe. */
 final class ClientOrderIdIndex
 {
-    /** Clients choose the ids, so they must not be able to compute collisions. */
+    /** A random seed prevents hash flooding, since clients choose the ids. */
     private static final long SEED = new SecureRandom().nextLong();
 
     private final HashIndex<OrderView> orders =
@@ -32,7 +32,7 @@ final class ClientOrderIdIndex
             (order) -> accountId == order.accountId() && clientOrderId.equals(order.clientOrderId()));
     }
 
-    /** The order takes its id from any order that had it. */
+    /** Replaces any earlier order with the same client order id. */
     void put(final OrderView order)
     {
         final OrderView other = find(order.accountId(), order.clientOrderId());
@@ -43,7 +43,7 @@ final class ClientOrderIdIndex
         orders.add(order);
     }
 
-    /** Takes a saved order. An id belongs to the open order, else to the one that closed last. */
+    /** Adds a saved order. If orders share an id, the open one wins, else the one that closed last. */
     void restore(final OrderView order)
     {
         final OrderView other = order.isOpen() ? null : find(order.accountId(), order.clientOrderId());

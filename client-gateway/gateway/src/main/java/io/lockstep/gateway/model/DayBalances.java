@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Balances of an account at the end of a day on which they changed. Immutable.
+ * An account's balances at the end of a day on which they changed.
  *
- * @param day      since the epoch, in UTC.
- * @param balances all that ever changed.
+ * @param day UTC days since the epoch.
+ * @param balances every balance that has ever changed.
  */
 public record DayBalances(long day, List<BalanceView> balances) implements HistoryEntry
 {
@@ -39,7 +39,7 @@ public record DayBalances(long day, List<BalanceView> balances) implements Histo
         return AccountMoney.DAY_NS * (day + 1) - 1;
     }
 
-    /** Many events make up a day, and nobody asks which. */
+    /** Always 0: a day spans many events, and no query needs their sequence. */
     @Override
     public long eventSeq()
     {

@@ -35,8 +35,8 @@ import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Applies events to a {@link ModelState}. After a start from a file, an account skips the events that it had when it
- * was saved. Not thread-safe.
+ * Applies events to a {@link ModelState}. After a start from a saved model, each account skips the events that were
+ * applied before it was saved. Not thread-safe.
  */
 final class EventApplier implements EventListener
 {
@@ -52,7 +52,7 @@ final class EventApplier implements EventListener
 
     void apply(final DirectBuffer buffer, final int offset)
     {
-        // An exception leaves the model unreadable.
+        // Cleared first, so that an exception leaves the model marked as unreadable.
         state.isAtCommandBoundary = false;
         final EventHeaderDecoder header = view.wrap(buffer, offset).requireKnown().header();
         state.eventSeq = header.eventSeq();
@@ -65,14 +65,14 @@ final class EventApplier implements EventListener
         }
     }
 
-    /** Whether the account lacks the present event. */
+    /** Whether the current event has yet to be applied to the account. */
     private boolean isNewTo(final long accountId)
     {
         return state.eventSeq > state.restoredEventSeq ||
             state.eventSeq > state.accountOf(accountId).restoredEventSeq();
     }
 
-    /** Announces a change of an order. Returns whether its account lacks the event. */
+    /** Lets a save in progress copy the order before it changes. Returns whether the event is new to the account. */
     private boolean beginChange(final long accountId, final long orderId)
     {
         if (null != state.cursor)
@@ -212,7 +212,7 @@ final class EventApplier implements EventListener
     {
         if (beginChange(event.accountId(), event.orderId()))
         {
-            // An order that was pending has been counted.
+            // A pending order of a list was already counted at its OrderPending event.
             if (null == orders.projection.order(event.orderId()))
             {
                 state.orderRates.placed(event.accountId(), state.clusterTimeNs);

@@ -1,11 +1,6 @@
 package io.lockstep.gateway.model;
 
-/**
- * What fills cost. Immutable.
- *
- * @param makerPpm millionths; negative is a rebate.
- * @param takerPpm millionths.
- */
+/** Maker and taker fee rates in parts per million. A negative maker rate is a rebate. */
 public record FeeRates(int makerPpm, int takerPpm)
 {
 }

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.model;
 
 /**
- * The heap that a read model needs, computed from its counts. Used heap says little between full collections, and the
- * first full collection of a heap that is too small comes too late for an alert. The sizes assume compressed
- * references, and client order ids of 36 characters.
+ * Estimates the heap that a read model needs from its object counts. Used heap is misleading between full GCs, and the
+ * first full GC of an undersized heap comes too late for an alert. The sizes assume compressed references and client
+ * order ids of 36 characters.
  */
 public final class HeapEstimate
 {
@@ -12,7 +12,7 @@ public final class HeapEstimate
     static final long ORDER_LIST_BYTES = 500;
     static final long ACCOUNT_BYTES = 200;
     static final long BALANCE_BYTES = 32;
-    /** With both of its histories. */
+    /** Includes the market's order history and trade history objects. */
     static final long ACCOUNT_MARKET_BYTES = 190;
     static final long ACCOUNT_TRADE_BYTES = 90;
     /** A deposit, a withdrawal, an amendment, a day's balances, or the order counts of an account. */
@@ -23,14 +23,14 @@ public final class HeapEstimate
     static final long WINDOW_SLICE_BYTES = 160;
     static final long CANDLE_BYTES = 220;
 
-    /** The young generation, and everything but the model. */
+    /** The young generation, and all live data other than the model. */
     private static final long FIXED_BYTES = 160L << 20;
 
     private HeapEstimate()
     {
     }
 
-    /** The smallest heap that runs a gateway whose model has this size. A quarter is added for the collector. */
+    /** The smallest heap for a gateway with a model of this size, including 25% headroom for the garbage collector. */
     public static long neededBytes(final long modelBytes)
     {
         return FIXED_BYTES + modelBytes + modelBytes / 4;

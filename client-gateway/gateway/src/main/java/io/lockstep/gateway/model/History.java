@@ -11,16 +11,15 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * The last ended orders, or the last trades, of one account in one instrument, and the bounds of those that are no
- * longer kept. {@link HistoryPool} adds and drops entries. Mutable; only the read model's thread touches it.
- *
- * @param <T> orders or trades.
+ * A bounded history of one account or order, such as closed orders or trades. It also records the id and time bounds of
+ * evicted entries, so that a query can detect an incomplete page. {@link HistoryPool} adds and evicts entries. Confined
+ * to the read model's thread.
  */
 final class History<T extends HistoryEntry>
 {
     private static final int SHRINK_FACTOR = 4;
 
-    /** Null while it is empty. */
+    /** Null while the history is empty, to save heap. */
     private Deque<T> entries;
     private int peakSize;
     private long highestDroppedId;
@@ -28,16 +27,16 @@ final class History<T extends HistoryEntry>
     private long firstDroppedNs = Long.MAX_VALUE;
     private long lastDroppedNs = -1;
     private long lastDroppedEventSeq;
-    /** Links of the pool's ring of histories with the same length. */
+    /** Links in the pool's circular list of histories of equal length. */
     History<T> previous;
     History<T> next;
 
     /**
-     * An empty history.
+     * Returns an empty history that treats all entries in {@code missing} as evicted.
      *
-     * @param missing   the past that the model lacks; null for none.
-     * @param entryId   the highest id of this history's kind in that past.
-     * @param hasOrders whether its entries belong to orders.
+     * @param missing null if the model has the full history.
+     * @param entryId selects the highest missing id for this kind of entry.
+     * @param hasOrders whether the entries belong to orders.
      */
     static <T extends HistoryEntry> History<T> lacking(
         final MissingHistory missing, final ToLongFunction<MissingHistory> entryId, final boolean hasOrders)
@@ -54,7 +53,7 @@ final class History<T extends HistoryEntry>
         return history;
     }
 
-    /** Null when an empty history says the same, so that this one need not be kept. */
+    /** Returns null if this history is equivalent to {@code empty}, so that the caller need not retain it. */
     History<T> unlessLike(final History<T> empty)
     {
         final boolean isAlike = 0 == size() && highestDroppedId == empty.highestDroppedId &&
@@ -83,7 +82,7 @@ final class History<T extends HistoryEntry>
         peakSize = Math.max(peakSize, entries.size());
     }
 
-    /** Put another entry in the place of the newest that matches. */
+    /** Replaces the newest entry that matches the filter. */
     void replace(final Predicate<T> filter, final UnaryOperator<T> change)
     {
         if (null == entries)
@@ -107,7 +106,7 @@ final class History<T extends HistoryEntry>
         final T oldest = entries.removeFirst();
         if (entries.size() * SHRINK_FACTOR < peakSize)
         {
-            // An ArrayDeque never shrinks, and every account may have had a long history once.
+            // Copy to free memory: an ArrayDeque never shrinks its array.
             peakSize = entries.size();
             entries = entries.isEmpty() ? null : new ArrayDeque<>(entries);
         }
@@ -135,10 +134,9 @@ final class History<T extends HistoryEntry>
     }
 
     /**
-     * Whether entries that were dropped may belong to a page.
+     * Whether evicted entries could belong to a query's page.
      *
-     * @param query  that the page answers.
-     * @param oldest on a page that is full; null when the page has room.
+     * @param oldest the oldest entry of a full page; null if the page is not full.
      */
     boolean mayHaveDropped(final HistoryQuery query, final HistoryEntry oldest)
     {

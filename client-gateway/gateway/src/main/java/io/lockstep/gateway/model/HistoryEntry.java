@@ -1,17 +1,17 @@
 package io.lockstep.gateway.model;
 
-/** An order that has ended, or a trade, in the history of an account. */
+/** An entry of a {@link History}, such as a closed order or a trade. */
 interface HistoryEntry
 {
-    /** Order id of an order, trade id of a trade. */
+    /** The id by which entries are paged, such as the order id or trade id. */
     long entryId();
 
-    /** The order itself, or the account's order of the trade. */
+    /** The account's order to which the entry belongs, or {@link HistoryQuery#ANY_ORDER}. */
     long orderId();
 
-    /** When an order last changed, or when the trade was made; nanoseconds since the epoch. */
+    /** Epoch time of the entry; for an order, of its last change. */
     long timeNs();
 
-    /** The event that last changed it. */
+    /** The last event that changed the entry. */
     long eventSeq();
 }

@@ -3,14 +3,13 @@ package io.lockstep.gateway.model;
 import java.util.List;
 
 /**
- * A page of an account's history. Immutable.
+ * A page of history, with the bounds of the evicted entries.
  *
- * @param entries             oldest first.
- * @param isWhole             false when entries that are no longer kept may belong to the page.
- * @param lastDroppedId       all entries with a higher id are kept.
- * @param lastDroppedNs       all later entries are kept, nanoseconds since the epoch.
- * @param lastDroppedEventSeq all entries that a later event changed are kept.
- * @param <T>                 orders or trades.
+ * @param entries oldest first.
+ * @param isWhole false if evicted entries could belong to the page.
+ * @param lastDroppedId no entry with a higher id was evicted.
+ * @param lastDroppedNs no entry with a later epoch time was evicted.
+ * @param lastDroppedEventSeq no entry changed by a later event was evicted.
  */
 public record HistoryPage<T>(
     List<T> entries, boolean isWhole, long lastDroppedId, long lastDroppedNs, long lastDroppedEventSeq)

@@ -5,17 +5,15 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps all histories of one kind within two limits: the entries of one history, and the entries of all together. At
- * the second limit the longest history loses its oldest entry, so a busy market never evicts a quiet one. Among equally
- * long histories the least recently changed one goes first, so a new entry never evicts itself. Not thread-safe.
- *
- * @param <T> the entries.
+ * Bounds all histories of one kind by two limits: entries per history, and entries in total. At the total limit the
+ * longest history loses its oldest entry, so a busy market never evicts a quiet one. Ties go to the least recently
+ * changed history, so a new entry never evicts itself. Not thread-safe.
  */
 final class HistoryPool<T extends HistoryEntry>
 {
     private final int maxEntriesOfOne;
     private final int maxEntries;
-    /** For each length from 1, the least recently changed history in a ring of all with that length. */
+    /** Indexed by length: the least recently changed history in the circular list of all histories of that length. */
     private final List<History<T>> byLength = new ArrayList<>();
     private int entryCount;
 
@@ -30,7 +28,7 @@ final class HistoryPool<T extends HistoryEntry>
         return entryCount;
     }
 
-    /** Adds an entry to a history. Returns the entry that was evicted for it, of any history, or null. */
+    /** Adds an entry. Returns the evicted entry, which may come from any history, or null. */
     T add(final History<T> history, final T entry)
     {
         unlink(history);
@@ -44,14 +42,13 @@ final class HistoryPool<T extends HistoryEntry>
         return entryCount > maxEntries ? drop(longest()) : null;
     }
 
-    /** A history is no longer kept. */
     void remove(final History<T> history)
     {
         unlink(history);
         entryCount -= history.size();
     }
 
-    /** Writes a history, or reads one into an empty history. Returns that history. */
+    /** Saves a history, or loads one into an empty history. Returns that history. */
     History<T> image(final ModelImage image, final History<T> history, final T nothing, final UnaryOperator<T> entry)
     {
         history.image(image, nothing, entry);

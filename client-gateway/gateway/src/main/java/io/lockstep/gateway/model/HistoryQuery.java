@@ -3,16 +3,15 @@ package io.lockstep.gateway.model;
 import java.util.List;
 
 /**
- * Which orders or trades of an account are wanted. Immutable.
+ * Selects a page of orders, trades or other history entries.
  *
- * @param instrumentId  where; {@link #EVERYWHERE} for all instruments.
- * @param orderId       whose trades; {@link #ANY_ORDER} for all orders.
- * @param fromId        lowest id of an order or a trade.
- * @param startNs       nanoseconds since the epoch, inclusive.
- * @param endNs         nanoseconds since the epoch, inclusive.
- * @param isByTime      whether the page follows the time of the last change; else it follows the ids.
- * @param isOldestFirst whether the page begins at the oldest entry; else it ends with the newest.
- * @param limit         entries at most.
+ * @param instrumentId {@link #EVERYWHERE} for all instruments.
+ * @param orderId selects the trades of one order; {@link #ANY_ORDER} for all.
+ * @param fromId the lowest entry id.
+ * @param startNs epoch time, inclusive.
+ * @param endNs epoch time, inclusive.
+ * @param isByTime whether entries are sorted by the time of their last change instead of by id.
+ * @param isOldestFirst whether the page holds the oldest matching entries instead of the newest.
  */
 public record HistoryQuery(
     int instrumentId,
@@ -24,67 +23,42 @@ public record HistoryQuery(
     boolean isOldestFirst,
     int limit)
 {
-    /** Instead of an instrument. */
+    /** Instrument id that matches all instruments. */
     public static final int EVERYWHERE = 0;
-    /** Instead of an order. */
+    /** Order id that matches all orders. */
     public static final long ANY_ORDER = 0;
 
-    /**
-     * The newest entries.
-     *
-     * @param instrumentId where; {@link #EVERYWHERE} for all instruments.
-     * @param limit        entries at most.
-     * @return the query.
-     */
+    /** Selects the newest entries of one instrument, or of {@link #EVERYWHERE}. */
     public static HistoryQuery newest(final int instrumentId, final int limit)
     {
         return new HistoryQuery(instrumentId, ANY_ORDER, 0, 0, Long.MAX_VALUE, false, false, limit);
     }
 
-    /**
-     * All trades of one order.
-     *
-     * @param instrumentId where.
-     * @param orderId      of the order.
-     * @return the query.
-     */
+    /** Selects all trades of one order. */
     public static HistoryQuery ofOrder(final int instrumentId, final long orderId)
     {
         return new HistoryQuery(instrumentId, orderId, 0, 0, Long.MAX_VALUE, false, true, Integer.MAX_VALUE);
     }
 
-    /**
-     * Whether an entry may be on the page; its instrument is not looked at.
-     *
-     * @param trade to look at.
-     * @return true if so.
-     */
+    /** Whether a trade matches the order, id and time range. The instrument is not checked. */
     public boolean isWanted(final AccountTrade trade)
     {
         return isWanted((HistoryEntry)trade);
     }
 
-    /**
-     * Whether an entry may be on the page.
-     *
-     * @param id     of the entry.
-     * @param timeNs that counts for it, nanoseconds since the epoch.
-     * @return true if so.
-     */
+    /** Whether an entry lies within the id and time range. */
     public boolean isWanted(final long id, final long timeNs)
     {
         return id >= fromId && timeNs >= startNs && timeNs <= endNs;
     }
 
     /**
-     * Cut a page from what a market keeps of its trades.
+     * Builds a page from a market's retained trades or aggregate trades.
      *
-     * @param wanted      all that match, oldest first.
-     * @param forgottenId of the newest that is no longer kept; negative when all are kept.
-     * @param lastTradeId of its last fill.
-     * @param forgottenNs when it was made, nanoseconds since the epoch.
-     * @param <T>         trades or aggregates.
-     * @return the page.
+     * @param wanted all matching entries, oldest first.
+     * @param forgottenId id of the newest evicted entry; negative if none was evicted.
+     * @param lastTradeId id of that entry's last fill.
+     * @param forgottenNs epoch time of that entry.
      */
     <T> HistoryPage<T> page(
         final List<T> wanted, final long forgottenId, final long lastTradeId, final long forgottenNs)

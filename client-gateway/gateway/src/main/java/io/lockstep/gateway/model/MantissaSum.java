@@ -2,10 +2,7 @@ package io.lockstep.gateway.model;
 
 import java.math.BigInteger;
 
-/**
- * An exact sum of mantissas. Quantities of cheap tokens add up to more than a {@code long} holds, so this has 128 bits.
- * Mutable; one thread.
- */
+/** An exact 128-bit sum of mantissas, since quantities of cheap tokens can overflow a {@code long}. Not thread-safe. */
 final class MantissaSum
 {
     private long high;
@@ -36,7 +33,7 @@ final class MantissaSum
     BigInteger value()
     {
         final BigInteger lowest = BigInteger.valueOf(low);
-        // The low half is unsigned: what BigInteger took for a sign is a bit of the sum.
+        // The low half is unsigned, but BigInteger.valueOf reads its top bit as a sign. The carry corrects that.
         final long carry = low < 0 ? 1 : 0;
         return high + carry == 0 ? lowest : BigInteger.valueOf(high + carry).shiftLeft(Long.SIZE).add(lowest);
     }

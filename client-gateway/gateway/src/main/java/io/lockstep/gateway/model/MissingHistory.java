@@ -1,16 +1,14 @@
 package io.lockstep.gateway.model;
 
 /**
- * Up to where a model may lack history. One that was made of a snapshot does not know what had ended before. Immutable.
+ * The inclusive upper bounds of the history that a model may lack. A model built from a node snapshot has no earlier
+ * trades or closed orders.
  *
- * @param orderId  the last that may be missing.
- * @param tradeId  the last that may be missing.
- * @param timeNs   of the last event that may be missing, nanoseconds since the epoch.
- * @param eventSeq of that event.
+ * @param timeNs epoch time of the event {@code eventSeq}.
  */
 record MissingHistory(long orderId, long tradeId, long timeNs, long eventSeq)
 {
-    /** Writes what is known, or makes another; null when nothing is missing. */
+    /** Saves {@code known}, or loads an instance. Null means that no history is missing. */
     static MissingHistory image(final ModelImage image, final MissingHistory known)
     {
         if (!image.value(null != known))

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A part of the read model as bytes. The same code writes and reads a value, so the two cannot differ: each method
- * takes what the model has and gives back what it shall have. While it writes, that is the same; while it reads, the
- * argument counts for nothing. Mutable; one thread.
+ * A buffer that serializes or deserializes one part of the read model. Each class has a single {@code image} method for
+ * both directions, so its encoder and decoder cannot diverge. When writing, each accessor stores its argument and
+ * returns it. When reading, it ignores the argument and returns the stored value. Not thread-safe.
  */
 public final class ModelImage
 {
-    /** To be raised with every change of what is written. Images of older formats are read, of newer ones not. */
+    /**
+     * The format version; increment it with every layout change. Older versions are readable, newer ones are rejected.
+     */
     static final int FORMAT = 6;
 
     private final boolean isReading;
@@ -32,48 +34,30 @@ public final class ModelImage
         this.read = read;
     }
 
-    /**
-     * An image to write to.
-     *
-     * @return it, empty.
-     */
+    /** Returns an empty image for writing. */
     public static ModelImage empty()
     {
         return new ModelImage(false, new ExpandableArrayBuffer(), null);
     }
 
-    /**
-     * An image to read.
-     *
-     * @param bytes that were written.
-     * @return it, at its beginning.
-     */
+    /** Returns an image that reads the given bytes. */
     public static ModelImage of(final byte[] bytes)
     {
         return new ModelImage(true, null, new UnsafeBuffer(bytes));
     }
 
-    /** Begin to write again. */
     public void clear()
     {
         position = 0;
     }
 
-    /**
-     * What was written.
-     *
-     * @return an array that may be longer than {@link #length()}.
-     */
+    /** The backing array of a written image; only the first {@link #length()} bytes are valid. */
     public byte[] array()
     {
         return written.byteArray();
     }
 
-    /**
-     * How much was written, or read.
-     *
-     * @return bytes.
-     */
+    /** Bytes written or read so far. */
     public int length()
     {
         return position;
@@ -89,7 +73,7 @@ public final class ModelImage
         return format;
     }
 
-    /** Whether it has what was added with a format. */
+    /** Whether the image has the fields that were added in the given format version. */
     boolean isSince(final int added)
     {
         return format >= added;
@@ -100,7 +84,7 @@ public final class ModelImage
         return isReading;
     }
 
-    /** After a start from a snapshot all accounts lack the same history, and share one object for it. */
+    /** Interns the value: after a start from a node snapshot, all accounts lack the same history. */
     MissingHistory shared(final MissingHistory missing)
     {
         if (!missing.equals(lastMissing))
@@ -110,7 +94,7 @@ public final class ModelImage
         return lastMissing;
     }
 
-    /** Appends the bytes that were written to another image. */
+    /** Appends the contents of another image to this one. */
     void append(final ModelImage other)
     {
         written.putBytes(position, other.array(), 0, other.length());
@@ -163,7 +147,7 @@ public final class ModelImage
         return 0 != code((short)(value ? 1 : 0));
     }
 
-    /** Text of ASCII letters, as all ids and names of the protocol are. */
+    /** ASCII only, like all ids and names in the protocol. */
     String text(final String text)
     {
         final int length = value(text.length());
@@ -178,11 +162,10 @@ public final class ModelImage
     }
 
     /**
-     * A collection whose items are written or made by a function.
+     * Writes a collection, or reads items and adds them to it.
      *
-     * @param items   to write, or to add to what is read.
-     * @param nothing handed to the function in place of an item while it reads.
-     * @param item    writes an item and gives it back, or makes one.
+     * @param nothing the placeholder passed to {@code item} when reading.
+     * @param item writes an item and returns it, or reads one.
      */
     <T> void each(final Collection<T> items, final T nothing, final UnaryOperator<T> item)
     {

@@ -5,89 +5,51 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.Side;
 
 /**
- * Is told what an event changed, once the model has it. Called on the model's thread. What it is handed may change with
+ * Receives each change of the read model after it is applied, on the model's thread. Mutable arguments may change with
  * the next event.
  */
 public interface ModelListener
 {
-    /** Listens to nothing. */
     ModelListener NONE = new ModelListener()
     {
     };
 
-    /**
-     * The quantity at a price has changed.
-     *
-     * @param instrumentId  of the book.
-     * @param side          of the book.
-     * @param price         of the level.
-     * @param quantityDelta that it has more than before, mantissa of the instrument; negative for less.
-     */
+    /** The displayed quantity at a price level changed. The delta is a signed mantissa. */
     default void onLevel(final int instrumentId, final Side side, final long price, final long quantityDelta)
     {
     }
 
-    /**
-     * Two orders have traded.
-     *
-     * @param instrumentId where.
-     * @param trade        as everybody may see it.
-     */
     default void onTrade(final int instrumentId, final TradeView trade)
     {
     }
 
-    /**
-     * An order has changed.
-     *
-     * @param order  as it is now.
-     * @param change that it went through.
-     */
     default void onOrder(final OrderState order, final OrderChange change)
     {
     }
 
-    /**
-     * An order was filled, in part or whole.
-     *
-     * @param order as it is now.
-     * @param fill  its side of the trade.
-     */
+    /** An order was partly or fully filled. */
     default void onFill(final OrderState order, final AccountTrade fill)
     {
     }
 
-    /**
-     * The orders of a list were accepted, or the last open one has ended.
-     *
-     * @param list as it is now.
-     */
+    /** All orders of a list were accepted, or its last open order closed. */
     default void onOrderList(final OrderListView list)
     {
     }
 
-    /**
-     * A balance has changed.
-     *
-     * @param accountId whose it is.
-     * @param assetId   of the asset.
-     */
     default void onBalance(final long accountId, final int assetId)
     {
     }
 
     /**
-     * Money has come or gone outside of orders. {@link #onBalance} is called for it, too.
-     *
-     * @param accountId whose it is.
-     * @param assetId   of the asset.
-     * @param amount    that is available more than before, minor units; negative for less.
+     * The available balance changed other than by an order, by a signed amount in minor units. {@link #onBalance} is
+     * also called.
      */
     default void onMoney(final long accountId, final int assetId, final long amount)
     {
     }
 
-    /** All events of a command are applied, so the model may be read. */
+    /** All events of a command are applied, so the model is consistent and may be read. */
     default void onCommandEnd()
     {
     }

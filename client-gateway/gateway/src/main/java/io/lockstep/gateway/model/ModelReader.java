@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-/** Makes a model of what {@link ModelWriter} wrote. Single-threaded. */
+/** Rebuilds a read model from the parts that {@link ModelWriter} wrote. Not thread-safe. */
 public final class ModelReader
 {
     private final ReadModel model = new ReadModel();
@@ -10,11 +10,9 @@ public final class ModelReader
     private boolean hasEnded;
 
     /**
-     * Read the next part.
+     * Reads the next part. Returns false after the last one.
      *
-     * @param image of it, at its beginning.
-     * @return false when it was the last.
-     * @throws IllegalArgumentException when a later version has written it, or a part is missing.
+     * @throws IllegalArgumentException if the format version is too new, or a part is missing.
      */
     public boolean read(final ModelImage image)
     {
@@ -62,10 +60,9 @@ public final class ModelReader
     }
 
     /**
-     * What was read.
+     * Returns the loaded model. Replay must resume after {@link ReadModel#eventSeq()}.
      *
-     * @return the model, which is to take the events after {@link ReadModel#eventSeq()}.
-     * @throws IllegalArgumentException when the last part was not read.
+     * @throws IllegalArgumentException if the last part has not been read.
      */
     public ReadModel model()
     {

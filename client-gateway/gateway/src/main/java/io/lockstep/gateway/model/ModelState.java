@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The data of a {@link ReadModel}, which can swap it as a whole. {@link EventApplier} changes it. Not thread-safe. */
+/**
+ * The data of a {@link ReadModel}, held in one object so that it can be swapped at once. {@link EventApplier} updates
+ * it. Not thread-safe.
+ */
 final class ModelState
 {
-    /** In place of an instrument: wherever a fee group has no rates of its own. */
+    /** The instrument id under which a fee group's default rates are stored. */
     static final int EVERYWHERE = 0;
 
     final OrderStore orders;
     final OrderRates orderRates = new OrderRates();
     final AccountMoney.Pools moneyPools = new AccountMoney.Pools();
-    /** In the order of creation. Accounts are never removed. */
+    /** In creation order. Accounts are never removed. */
     final List<AccountView> accounts = new ArrayList<>();
-    /** By account, while a mass cancel of it is under way. */
+    /** The collectors of the mass cancels in progress, by account id. */
     final Long2ObjectHashMap<List<CancelCollector>> cancelCollectors = new Long2ObjectHashMap<>();
     ModelListener listener = ModelListener.NONE;
     ReferenceData referenceData = ReferenceData.EMPTY;
@@ -35,14 +38,14 @@ final class ModelState
     long clusterTimeNs;
     long versionGapCount;
     long balanceCount;
-    /** Accounts and books were saved one after the other, so up to this event some have more events than others. */
+    /** Accounts and books are saved at different events. A loaded model is consistent once replay reaches this one. */
     long restoredEventSeq;
     boolean isAtCommandBoundary = true;
 
     private final HashIndex<AccountView> accountsById = new HashIndex<>(AccountView::accountId);
     private final Int2ObjectHashMap<BookView> books = new Int2ObjectHashMap<>();
     private final CandlePool candles = new CandlePool(Candles.MAX_CANDLES);
-    /** Sorted, since equal models must write the same bytes. */
+    /** Sorted, so that equal models serialize to the same bytes. */
     private final Map<FeeKey, FeeRates> fees =
         new TreeMap<>(Comparator.comparingInt(FeeKey::feeGroupId).thenComparingInt(FeeKey::instrumentId));
     private final int maxTrades;
@@ -62,7 +65,7 @@ final class ModelState
         return accountsById.get(accountId);
     }
 
-    /** Creates the account at its first use. */
+    /** Creates the account on first use. */
     AccountView accountOf(final long accountId)
     {
         AccountView account = accountsById.get(accountId);
@@ -80,13 +83,13 @@ final class ModelState
         return books.get(instrumentId);
     }
 
-    /** Creates the book at its first use. */
+    /** Creates the book on first use. */
     BookView bookOf(final int instrumentId)
     {
         return books.computeIfAbsent(instrumentId, (id) -> new BookView(maxTrades, candles));
     }
 
-    /** Takes over the book objects of another state, each with the content of the book here. */
+    /** Moves this state's book contents into the other state's book objects, so that references to those stay valid. */
     void keepBooks(final ModelState other)
     {
         other.books.forEach((instrumentId, book) ->
@@ -118,7 +121,7 @@ final class ModelState
         return bytes;
     }
 
-    /** Everything that belongs to no account and no book. */
+    /** Saves or loads the state that belongs to no account and no book. */
     void image(final ModelImage image)
     {
         eventSeq = image.value(eventSeq);

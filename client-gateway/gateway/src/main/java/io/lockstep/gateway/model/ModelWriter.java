@@ -3,9 +3,9 @@ package io.lockstep.gateway.model;
 import io.lockstep.projection.Instrument;
 
 /**
- * Writes a model, part by part, while it goes on to take events. Accounts and books come one after the other, each with
- * the last event that it had. A model that is made of the parts reads on from the first of these events, and leaves out
- * of each what it has already. Single-threaded, to be called between commands only.
+ * Saves a read model incrementally while it keeps applying events: a fuzzy checkpoint. Each account and book is saved
+ * with the sequence of the last applied event. A loaded model replays from the earliest of these, and each account and
+ * book skips the events that it already reflects. Call it only between commands, on the read model's thread.
  */
 public final class ModelWriter
 {
@@ -13,18 +13,18 @@ public final class ModelWriter
     private static final int ORDER_LENGTH = 200;
     private static final int SINCE_OPEN_ORDERS = 6;
 
-    /** What a part has. */
+    /** The type of a part. The ordinal is stored in the file. */
     enum Part
     {
-        /** What belongs to no account and no book; the first part. */
+        /** The first part: state that belongs to no account and no book. */
         COMMON,
-        /** Accounts, until the part ends. */
+        /** As many accounts as fit in one part. */
         ACCOUNTS,
-        /** The trades of a book. */
+        /** The trades and statistics of one book. */
         BOOK,
         /** The last part. */
         END,
-        /** Open orders of the account before, which has too many for one part. Since format 6. */
+        /** Open orders of the preceding account, if it has too many for one part. Since format 6. */
         OPEN_ORDERS
     }
 
@@ -36,11 +36,6 @@ public final class ModelWriter
     private int nextBook;
     private Part last;
 
-    /**
-     * Begin to write.
-     *
-     * @param model between two commands.
-     */
     public ModelWriter(final ReadModel model)
     {
         this(model, PART_LENGTH);
@@ -56,10 +51,8 @@ public final class ModelWriter
     }
 
     /**
-     * Write the next part. The first must follow in the same cycle as the constructor.
-     *
-     * @param image that is empty.
-     * @return false when it was the last.
+     * Writes the next part into an empty image. Returns false after the last one. The first call must be in the same
+     * duty cycle as the constructor.
      */
     public boolean write(final ModelImage image)
     {
@@ -84,7 +77,7 @@ public final class ModelWriter
         return Part.END != last;
     }
 
-    /** Whether the model has changed too fast for this writer. The parts so far are then useless. */
+    /** Whether the copy-on-write buffer has overflowed. The parts written so far must then be discarded. */
     public boolean isOverrun()
     {
         return null != model.cursor && model.cursor.isOverrun();
@@ -118,7 +111,7 @@ public final class ModelWriter
         }
         if (null == instrumentIds)
         {
-            // Books come last: what changed their levels last is known only when no account has older events.
+            // Books come last, so that a saved lastUpdateId covers the saved orders of every account.
             instrumentIds = model.referenceData.instruments().stream().mapToInt(Instrument::instrumentId).toArray();
         }
         return nextBook < instrumentIds.length ? Part.BOOK : Part.END;

@@ -1,16 +1,13 @@
 package io.lockstep.gateway.model;
 
 /**
- * Money that came into an account or left it; not what went between accounts, nor a correction. Immutable.
+ * A deposit or withdrawal. Transfers between accounts and corrections are not movements.
  *
- * @param eventSeq       event that began it.
- * @param transferId     of who asked for it.
- * @param isDeposit      whether it came in.
- * @param assetId        moved.
- * @param amount         minor units of the asset.
- * @param state          how far it is.
- * @param timeNs         when it began, nanoseconds since the epoch.
- * @param completeTimeNs when it ended, nanoseconds since the epoch; 0 while it has not.
+ * @param eventSeq the event that started the movement.
+ * @param transferId chosen by the requester.
+ * @param amount in minor units of the asset.
+ * @param timeNs epoch time of the start.
+ * @param completeTimeNs epoch time of completion; 0 while the funds are held.
  */
 public record MoneyMovement(
     long eventSeq,
@@ -24,14 +21,13 @@ public record MoneyMovement(
 {
     static final MoneyMovement NONE = new MoneyMovement(0, "", false, 0, 0, State.HELD, 0, 0);
 
-    /** How far a movement is. */
     public enum State
     {
-        /** The money is held and has not left yet. */
+        /** The withdrawal is pending, and its funds are held. */
         HELD,
-        /** It has arrived, or left. */
+        /** The deposit or withdrawal is complete. */
         DONE,
-        /** It was held, and came back. */
+        /** The withdrawal was cancelled, and its funds are available again. */
         RELEASED
     }
 

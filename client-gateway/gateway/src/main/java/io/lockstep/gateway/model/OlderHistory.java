@@ -5,118 +5,60 @@ import io.lockstep.projection.OrderState;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Orders and trades that the read model no longer keeps. Every call may block. Any thread. */
+/** Queries the history that the read model has evicted. Every call may block. Thread-safe. */
 public interface OlderHistory
 {
     /**
-     * What the model has dropped, and the store must have.
+     * The newest entry that the model has evicted; the store must be complete up to it.
      *
-     * @param chainId  of the exchange.
-     * @param eventSeq last event that changed something of it.
-     * @param timeNs   of that event, nanoseconds since the epoch.
+     * @param eventSeq the last event that changed an evicted entry.
+     * @param timeNs epoch time of that event.
      */
     record Dropped(long chainId, long eventSeq, long timeNs)
     {
     }
 
-    /**
-     * Whether there is a store to ask.
-     *
-     * @return false when there is none, or it was never reached.
-     */
+    /** Returns false if no store is configured, or it has never been reached. */
     boolean isThere();
 
-    /**
-     * Fills of an account.
-     *
-     * @param accountId whose.
-     * @param query     which.
-     * @param dropped   later ones are left out.
-     * @return a page of them, oldest first.
-     */
+    /** Returns a page of an account's fills up to {@code dropped}, oldest first. */
     List<AccountTrade> trades(long accountId, HistoryQuery query, Dropped dropped);
 
-    /**
-     * Orders of an account that have ended.
-     *
-     * @param accountId whose.
-     * @param query     which.
-     * @param dropped   those that ended later are left out.
-     * @return a page of them, oldest first.
-     */
+    /** Returns a page of an account's orders that closed up to {@code dropped}, oldest first. */
     List<OrderState> orders(long accountId, HistoryQuery query, Dropped dropped);
 
-    /**
-     * Trades of a market, as everybody may see them.
-     *
-     * @param query       which; of whatever order.
-     * @param chainId     of the exchange.
-     * @param lastTradeId later ones are left out.
-     * @return a page of them, oldest first.
-     */
+    /** Returns a page of a market's public trades up to {@code lastTradeId}, oldest first. */
     List<TradeView> marketTrades(HistoryQuery query, long chainId, long lastTradeId);
 
-    /**
-     * The same, with the fills of one order at one price put together.
-     *
-     * @param query       which; of whatever order.
-     * @param chainId     of the exchange.
-     * @param lastTradeId later ones are left out.
-     * @return a page of them, oldest first.
-     */
+    /** Returns a page of a market's aggregate trades up to {@code lastTradeId}, oldest first. */
     List<AggregateTrade> aggregateTrades(HistoryQuery query, long chainId, long lastTradeId);
 
     /**
-     * Deposits or withdrawals of an account.
-     *
-     * @param accountId whose.
-     * @param isDeposit whether deposits are wanted.
-     * @param query     when they began, and how many at most.
-     * @param filter    which of them.
-     * @param dropped   those that began later are left out.
-     * @return the newest of them, newest first.
+     * Returns an account's latest deposits or withdrawals that started up to {@code dropped}, newest first. The query's
+     * times apply to the start of a movement.
      */
     List<MoneyMovement> movements(
         long accountId, boolean isDeposit, HistoryQuery query, Predicate<MoneyMovement> filter, Dropped dropped);
 
-    /**
-     * The newest order that an account gave an id in a market.
-     *
-     * @param accountId     whose.
-     * @param instrumentId  of the market.
-     * @param clientOrderId of the order.
-     * @param dropped       what the store must have.
-     * @return the order; null when there was none.
-     */
+    /** Returns an account's latest order with this client order id in a market, or null. */
     OrderState order(long accountId, int instrumentId, String clientOrderId, Dropped dropped);
 
     /**
-     * Order lists of an account that have ended.
-     *
-     * @param accountId whose.
-     * @param query     which, by id; times are those of placing.
-     * @param dropped   those that were placed or ended later are left out.
-     * @return a page of them, oldest first.
+     * Returns a page of an account's order lists that closed up to {@code dropped}, oldest first. The query's times
+     * apply to the placing of a list.
      */
     List<OrderListView> orderLists(long accountId, HistoryQuery query, Dropped dropped);
 
     /**
-     * An order list of an account that has ended.
+     * Returns an order list that closed up to {@code dropped}, or null.
      *
-     * @param accountId    whose.
-     * @param orderListId  of the list; {@link OrderState#NONE} to look for the client's id.
-     * @param clientListId of the list; with several that had the id, the last.
-     * @param dropped      one that was placed or ended later is left out.
-     * @return the list; null when there was none.
+     * @param orderListId {@link OrderState#NONE} to find the latest list with {@code clientListId} instead.
      */
     OrderListView orderList(long accountId, long orderListId, String clientListId, Dropped dropped);
 
     /**
-     * Look up one order. The store may lag, so the caller compares the result with the cluster's report.
-     *
-     * @param orderId of any account.
-     * @param chainId of the exchange.
-     * @return the order if the store has it as closed, else null.
+     * Returns an order of any account if the store has it as closed, else null. The store may lag, so the caller
+     * compares the result with the cluster's report.
      */
     OrderState closedOrder(long orderId, long chainId);
 }

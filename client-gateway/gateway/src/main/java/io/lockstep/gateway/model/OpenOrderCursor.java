@@ -19,7 +19,7 @@ final class OpenOrderCursor
     private final Iterator<AccountMarket> markets;
     private final ModelImage copies = ModelImage.empty();
     private OrderView next;
-    /** Bounds the walk through a market whose list keeps growing. */
+    /** Bounds the iteration over a market whose order list keeps growing. */
     private int stepsLeft;
 
     OpenOrderCursor(final OrderStore orders, final AccountView account, final long eventSeq)
@@ -30,7 +30,7 @@ final class OpenOrderCursor
         this.markets = account.markets().iterator();
     }
 
-    /** More orders changed between two parts than a bounded buffer holds, so some are lost to the image. */
+    /** Whether the copy-on-write buffer overflowed between two parts, so that the saved model would lack orders. */
     boolean isOverrun()
     {
         return copies.length() > MAX_COPIED_BYTES;
@@ -49,7 +49,7 @@ final class OpenOrderCursor
         }
     }
 
-    /** Writes the copies, and about so many bytes more. Returns whether orders remain. */
+    /** Writes the copied orders, then about {@code length} bytes of further orders. Returns whether orders remain. */
     boolean write(final ModelImage image, final int length)
     {
         image.append(copies);

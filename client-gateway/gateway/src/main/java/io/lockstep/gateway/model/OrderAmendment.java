@@ -1,14 +1,10 @@
 package io.lockstep.gateway.model;
 
 /**
- * An order's owner made it smaller. Immutable.
+ * A reduction of an order's quantity by its owner. Quantities are the order's totals, as mantissas.
  *
- * @param eventSeq         event that did it.
- * @param oldClientOrderId that the client had given the order.
- * @param clientOrderId    that the order has since; the same when it kept its id.
- * @param oldQuantity      whole quantity until then, mantissa.
- * @param quantity         whole quantity since, mantissa.
- * @param timeNs           of the event, nanoseconds since the epoch.
+ * @param clientOrderId equals {@code oldClientOrderId} if the order kept its id.
+ * @param timeNs epoch time.
  */
 public record OrderAmendment(
     long eventSeq,

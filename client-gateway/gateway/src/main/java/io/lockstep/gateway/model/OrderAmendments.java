@@ -5,30 +5,23 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.List;
 
-/**
- * How the owners of the orders that are kept changed their quantities. Mutable; only the read model's thread touches
- * it.
- */
+/** The amendment history of each retained order. Confined to the read model's thread. */
 public final class OrderAmendments
 {
     private static final int MAX_OF_ORDER = 1_000;
     private static final int MAX_OF_ALL_ORDERS = 100_000;
-    /** Images of older formats have no amendments. */
+    /** The first format version that stores amendments. */
     private static final int FIRST_FORMAT = 4;
 
     private final Long2ObjectHashMap<History<OrderAmendment>> byOrderId = new Long2ObjectHashMap<>();
     private final HistoryPool<OrderAmendment> pool = new HistoryPool<>(MAX_OF_ORDER, MAX_OF_ALL_ORDERS);
-    /** The newest order that came from where amendments are not told, and the last event that may have been one. */
+    /** Upper bounds for orders loaded without their amendments: from a node snapshot or an older format. */
     private long lastMissingOrderId;
     private long lastMissingEventSeq;
 
     /**
-     * Amendments of an order, the oldest first.
-     *
-     * @param orderId      of an order that the model has.
-     * @param fromEventSeq first event that is wanted.
-     * @param limit        amendments at most.
-     * @return them; they are all only if the first event is after {@link #lastMissing}.
+     * Returns an order's amendments, oldest first. They are complete only if {@code fromEventSeq} is after {@link
+     * #lastMissing}.
      */
     public List<OrderAmendment> of(final long orderId, final long fromEventSeq, final int limit)
     {
@@ -37,12 +30,7 @@ public final class OrderAmendments
             .filter((amendment) -> amendment.eventSeq() >= fromEventSeq).limit(limit).toList();
     }
 
-    /**
-     * Up to where amendments of an order may be missing.
-     *
-     * @param orderId of an order that the model has.
-     * @return sequence of an event; 0 when all are there.
-     */
+    /** The event sequence up to which an order's amendments may be missing; 0 if they are complete. */
     public long lastMissing(final long orderId)
     {
         final History<OrderAmendment> known = byOrderId.get(orderId);
@@ -60,7 +48,7 @@ public final class OrderAmendments
         pool.add(byOrderId.computeIfAbsent(orderId, (id) -> new History<>()), amendment);
     }
 
-    /** An order is no longer kept. */
+    /** Drops the amendments of an evicted order. */
     void forget(final long orderId)
     {
         final History<OrderAmendment> known = byOrderId.remove(orderId);
@@ -70,14 +58,14 @@ public final class OrderAmendments
         }
     }
 
-    /** An order is known as it is now, and not how it came to be so. */
+    /** Records that an order was loaded without its earlier amendments. */
     void miss(final OrderView order)
     {
         lastMissingOrderId = Math.max(lastMissingOrderId, order.orderId());
         lastMissingEventSeq = Math.max(lastMissingEventSeq, order.updateEventSeq());
     }
 
-    /** What belongs to no order. */
+    /** Saves or loads the bounds of the missing amendments. */
     void image(final ModelImage image)
     {
         if (image.isSince(FIRST_FORMAT))
@@ -87,7 +75,7 @@ public final class OrderAmendments
         }
     }
 
-    /** Amendments of an order, which was written or read just before. */
+    /** Saves or loads an order's amendments, directly after the order itself. */
     void image(final ModelImage image, final OrderView order)
     {
         if (!image.isSince(FIRST_FORMAT))

@@ -14,7 +14,7 @@ import io.lockstep.sbe.common.TimeInForce;
 /** Writes an order to a {@link ModelImage}, or reads one. */
 final class OrderCodec
 {
-    /** Stands in for the order while an image is read. */
+    /** The placeholder argument when reading; see {@link ModelImage}. */
     static final OrderView BLANK = new OrderView(
         new OrderTerms(
             0, 0, 0, "", 0, 0, 0, 0, 0, 0, Side.NULL_VAL, OrderType.NULL_VAL, TimeInForce.NULL_VAL,

@@ -2,7 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderView;
 
-/** An order as an entry of a history or of a page. */
+/** Adapts an order to {@link HistoryEntry}. */
 record OrderEntry(OrderView order) implements HistoryEntry
 {
     @Override

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 
-/** Orders that depend on each other. Mutable; only the read model's thread touches those of the model. */
+/** An order list: the linked orders of an OCO, OTO or OTOCO. Instances in the read model are confined to its thread. */
 public final class OrderListView
 {
     static final OrderListView NONE = new OrderListView(0, 0, 0, ContingencyType.NULL_VAL, "", 0, 0);
@@ -59,14 +59,10 @@ public final class OrderListView
     }
 
     /**
-     * A list whose orders have ended, as others than the model know it.
+     * Builds a closed list outside the read model, for example from stored rows.
      *
-     * @param accountId       whose.
-     * @param contingencyType how its orders depended on each other.
-     * @param clientListId    the client's id of it.
-     * @param createTimeNs    when it was accepted, nanoseconds since the epoch.
-     * @param orders          all of them, by id.
-     * @return the list.
+     * @param createTimeNs epoch time.
+     * @param orders all orders of the list, sorted by id.
      */
     public static OrderListView ended(
         final long accountId,
@@ -87,12 +83,7 @@ public final class OrderListView
         return list;
     }
 
-    /**
-     * Copy it for another thread.
-     *
-     * @param copier of its orders.
-     * @return the copy.
-     */
+    /** Returns a copy for another thread; {@code copier} copies each order. */
     public OrderListView copy(final UnaryOperator<OrderState> copier)
     {
         final OrderListView copy = new OrderListView(
@@ -103,7 +94,10 @@ public final class OrderListView
         return copy;
     }
 
-    /** Writes what is known, or makes another of the orders that are kept, and of those that only it still has. */
+    /**
+     * Saves or loads a list. A loaded list shares the order objects that the model retains, and owns its evicted
+     * orders.
+     */
     static OrderListView image(final ModelImage image, final OrderListView known, final LongFunction<OrderView> kept)
     {
         final OrderListView list = new OrderListView(
@@ -122,7 +116,7 @@ public final class OrderListView
         return list;
     }
 
-    /** The event that last changed an order of the model's. */
+    /** The last event that changed one of the list's orders. Only for lists in the read model. */
     long eventSeq()
     {
         return orders.stream().mapToLong((order) -> ((OrderView)order).updateEventSeq()).max().orElse(0);
@@ -149,68 +143,40 @@ public final class OrderListView
         return orders.size() == orderCount;
     }
 
-    /**
-     * Id that the exchange gave it.
-     *
-     * @return the id, which is that of its first order.
-     */
+    /** Equals the id of the list's first order. */
     public long orderListId()
     {
         return orderListId;
     }
 
-    /**
-     * Whose it is.
-     *
-     * @return the account id.
-     */
     public long accountId()
     {
         return accountId;
     }
 
-    /**
-     * Where its orders trade.
-     *
-     * @return the instrument id.
-     */
     public int instrumentId()
     {
         return instrumentId;
     }
 
-    /**
-     * How its orders depend on each other.
-     *
-     * @return the type.
-     */
     public ContingencyType contingencyType()
     {
         return contingencyType;
     }
 
-    /**
-     * What the dialect calls a type.
-     *
-     * @param type of a list.
-     * @return the name: both kinds of list with a working order have one.
-     */
+    /** The Binance API's name for a list type. It reports OTOCO as OTO. */
     public static String typeName(final ContingencyType type)
     {
         return ContingencyType.OTOCO == type ? "OTO" : type.name();
     }
 
-    /**
-     * What the dialect calls its status.
-     *
-     * @return REJECT when its pending orders could not be placed.
-     */
+    /** The Binance API's name for the list's status; REJECT if its pending orders could not be placed. */
     public String statusName()
     {
         return !isDone() ? "EXECUTING" : orders.stream().anyMatch(OrderListView::isRefused) ? "REJECT" : "ALL_DONE";
     }
 
-    /** Whether a pending order was refused when its turn came. One that was placed, and traded, has a working time. */
+    /** Whether a pending order was rejected on activation. An order that was activated has a working time. */
     private static boolean isRefused(final OrderState order)
     {
         return switch (order.closeReason())
@@ -221,51 +187,30 @@ public final class OrderListView
         };
     }
 
-    /**
-     * The client's id of it.
-     *
-     * @return the id.
-     */
     public String clientListId()
     {
         return clientListId;
     }
 
-    /**
-     * When it was accepted.
-     *
-     * @return nanoseconds since the epoch.
-     */
+    /** Epoch time at which the list was accepted. */
     public long createTimeNs()
     {
         return createTimeNs;
     }
 
-    /**
-     * When it was accepted, or when an order of it last ended.
-     *
-     * @return nanoseconds since the epoch.
-     */
+    /** Epoch time at which an order of the list last closed, else at which the list was accepted. */
     public long updateTimeNs()
     {
         return updateTimeNs;
     }
 
-    /**
-     * Its orders.
-     *
-     * @return them by id, as they are now.
-     */
+    /** The list's orders, sorted by id. */
     public List<OrderState> orders()
     {
         return Collections.unmodifiableList(orders);
     }
 
-    /**
-     * Whether all of its orders have ended.
-     *
-     * @return true if so.
-     */
+    /** Whether all orders of the list are closed. */
     public boolean isDone()
     {
         return orderCount == endedCount;

@@ -17,26 +17,23 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
-/**
- * Order lists of all accounts: those with an open order, and the last that ended. Mutable; only the read model's thread
- * touches it.
- */
+/** The open and recently closed order lists of all accounts. Confined to the read model's thread. */
 public final class OrderLists
 {
-    /** Lists without an open order that are kept of all accounts together. */
+    /** Closed lists retained across all accounts. */
     static final int MAX_ENDED_LISTS = 100_000;
 
     private static final NavigableMap<Long, OrderListView> NO_LISTS = new TreeMap<>();
     private static final MissingHistory NOTHING = new MissingHistory(0, 0, 0, 0);
-    /** Format of the images that tell up to where lists are missing. */
+    /** The first format version that stores the bounds of evicted lists. */
     private static final int SINCE_BOUNDS = 4;
 
     private final Map<Long, NavigableMap<Long, OrderListView>> byAccount = new HashMap<>();
     private final Long2ObjectHashMap<OrderListView> openByOrderId = new Long2ObjectHashMap<>();
-    /** The one that ended first leaves first. An image has them account by account, so their order is made here. */
+    /** Closed lists in eviction order. A priority queue, since a saved model loads them by account and not by time. */
     private final Queue<OrderListView> ended = new PriorityQueue<>(
         Comparator.comparingLong(OrderListView::updateTimeNs).thenComparingLong(OrderListView::orderListId));
-    /** By account: up to where lists may no longer be kept. The time is that of placing. */
+    /** By account id: the upper bounds of its evicted lists. The time is when a list was placed. */
     private final Long2ObjectHashMap<MissingHistory> missing = new Long2ObjectHashMap<>();
     private final int maxEndedLists;
     private OrderListView arriving;
@@ -54,7 +51,7 @@ public final class OrderLists
         byAccount.computeIfAbsent(event.accountId(), (id) -> new TreeMap<>()).put(event.orderListId(), arriving);
     }
 
-    /** An order was accepted. Returns its list, or null. */
+    /** Adds an accepted order to the list being created. Returns that list, or null if there is none. */
     OrderListView accepted(final OrderState order)
     {
         if (null == arriving)
@@ -68,7 +65,7 @@ public final class OrderLists
         return list;
     }
 
-    /** An order ended. Returns its list when that was the last open order of it, else null. */
+    /** Records that an order closed. Returns its list if this was the list's last open order, else null. */
     OrderListView ended(final long orderId, final long timeNs)
     {
         final OrderListView list = openByOrderId.remove(orderId);
@@ -94,7 +91,7 @@ public final class OrderLists
         return count;
     }
 
-    /** An open order as its list holds it; null when it is in no list. */
+    /** Returns the list's own instance of an open order; null if the order is in no list. */
     OrderView openOrder(final long orderId)
     {
         final OrderListView list = openByOrderId.get(orderId);
@@ -122,38 +119,20 @@ public final class OrderLists
         return byAccount.getOrDefault(accountId, NO_LISTS);
     }
 
-    /**
-     * Find a list of an account.
-     *
-     * @param accountId   whose.
-     * @param orderListId of it.
-     * @return the list, or null.
-     */
+    /** Returns an account's list, or null. */
     public OrderListView find(final long accountId, final long orderListId)
     {
         return of(accountId).get(orderListId);
     }
 
-    /**
-     * Find a list of an account; with several that had the id, the last.
-     *
-     * @param accountId    whose.
-     * @param clientListId of it.
-     * @return the list, or null.
-     */
+    /** Returns an account's latest list with this client id, or null. */
     public OrderListView find(final long accountId, final String clientListId)
     {
         return of(accountId).descendingMap().values().stream()
             .filter((list) -> list.clientListId().equals(clientListId)).findFirst().orElse(null);
     }
 
-    /**
-     * Lists of an account.
-     *
-     * @param accountId whose.
-     * @param filter    which.
-     * @return them by id.
-     */
+    /** Returns an account's matching lists, sorted by id. */
     public List<OrderListView> lists(final long accountId, final Predicate<OrderListView> filter)
     {
         final List<OrderListView> found = new ArrayList<>();
@@ -162,13 +141,7 @@ public final class OrderLists
         return found;
     }
 
-    /**
-     * A page of an account's lists.
-     *
-     * @param accountId whose.
-     * @param query     which, by id; times are those of placing.
-     * @return the page.
-     */
+    /** Returns a page of an account's lists, sorted by id. The query's times apply to the placing of a list. */
     public HistoryPage<OrderListView> page(final long accountId, final HistoryQuery query)
     {
         final List<OrderListView> wanted =
@@ -183,7 +156,10 @@ public final class OrderLists
         return new HistoryPage<>(page, !isLacking, bound.orderId(), bound.timeNs(), bound.eventSeq());
     }
 
-    /** The lists of an account. Images of older formats tell only that some are missing: up to the image, then. */
+    /**
+     * Saves or loads an account's lists. Older formats store only a flag for evicted lists; {@code untilImage} then
+     * serves as their bound.
+     */
     void image(
         final ModelImage image,
         final long accountId,
@@ -205,7 +181,7 @@ public final class OrderLists
         }
     }
 
-    /** Take a list as it was. */
+    /** Adds a list from a saved model or node snapshot. */
     void restore(final OrderListView list)
     {
         byAccount.computeIfAbsent(list.accountId(), (id) -> new TreeMap<>()).put(list.orderListId(), list);
@@ -223,7 +199,7 @@ public final class OrderLists
         }
     }
 
-    /** Lists of an account may be missing up to there. */
+    /** Marks an account's lists up to the given bounds as unavailable. */
     void miss(final long accountId, final MissingHistory history)
     {
         missing.put(accountId, history);

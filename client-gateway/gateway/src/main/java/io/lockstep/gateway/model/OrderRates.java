@@ -5,14 +5,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The exchange's limits on new orders, and how many each account has placed. The read model's thread changes it, any
- * thread may read it.
+ * Mirrors the cluster's limits on new orders, and each account's order counts. The read model's thread writes; any
+ * thread may read.
  */
 public final class OrderRates
 {
     /** No limit. */
     public static final int NONE = 0;
-    /** Of one account: the limit of all. */
+    /** Sentinel: the account uses the exchange-wide limit. */
     public static final int AS_ALL = -1;
     private static final long TEN_SECONDS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
@@ -20,15 +20,10 @@ public final class OrderRates
 
     private final Map<Long, Limits> own = new ConcurrentHashMap<>();
     private final Map<Long, Orders> placed = new ConcurrentHashMap<>();
-    /** Null before the first limit, when the exchange does not count. */
+    /** The exchange-wide limits. Null until the first limit is set, since the cluster counts no orders before that. */
     private volatile Limits ofAll;
 
-    /**
-     * Most new orders of one account.
-     *
-     * @param perTenSeconds {@link #NONE} for any.
-     * @param perDay        {@link #NONE} for any.
-     */
+    /** The maximum number of new orders per account; {@link #NONE} means unlimited. */
     public record Limits(int perTenSeconds, int perDay)
     {
         private Limits image(final ModelImage image)
@@ -37,7 +32,7 @@ public final class OrderRates
         }
     }
 
-    /** What an account placed until a moment. */
+    /** An account's order counts in the windows that contain {@code timeNs}. */
     private record Orders(long timeNs, int inTenSeconds, int inDay)
     {
         private Orders image(final ModelImage image)
@@ -56,20 +51,20 @@ public final class OrderRates
         }
     }
 
-    /** Limits of all accounts that have none of their own. */
+    /** Sets the exchange-wide limits. */
     void set(final Limits limits)
     {
         ofAll = limits;
     }
 
-    /** Limits of one account. */
+    /** Overrides the limits for one account. */
     void set(final long accountId, final Limits limits)
     {
         count();
         own.put(accountId, limits);
     }
 
-    /** Count the orders of all accounts from here on, as the exchange does from the first limit on. */
+    /** Starts counting the orders of all accounts, as the cluster does once any limit is set. */
     void count()
     {
         ofAll = ofAll();
@@ -89,23 +84,14 @@ public final class OrderRates
         }
     }
 
-    /**
-     * Limits of all accounts that have none of their own.
-     *
-     * @return them.
-     */
+    /** The exchange-wide limits, for accounts without an override. */
     public Limits ofAll()
     {
         final Limits limits = ofAll;
         return null == limits ? new Limits(NONE, NONE) : limits;
     }
 
-    /**
-     * Limits that hold for an account.
-     *
-     * @param accountId of it.
-     * @return them.
-     */
+    /** The effective limits of an account. */
     public Limits of(final long accountId)
     {
         final Limits all = ofAll();
@@ -115,31 +101,19 @@ public final class OrderRates
             AS_ALL == limits.perDay ? all.perDay : limits.perDay);
     }
 
-    /**
-     * Count an account's new orders.
-     *
-     * @param accountId of it.
-     * @param nowNs     nanoseconds since the epoch.
-     * @return how many it has placed in the ten seconds that are now.
-     */
+    /** The account's new orders in the 10-second window that contains the epoch time {@code nowNs}. */
     public int inTenSeconds(final long accountId, final long nowNs)
     {
         return placed.getOrDefault(accountId, NO_ORDERS).inTenSecondsOf(nowNs);
     }
 
-    /**
-     * Count an account's new orders.
-     *
-     * @param accountId of it.
-     * @param nowNs     nanoseconds since the epoch.
-     * @return how many it has placed today, in UTC.
-     */
+    /** The account's new orders on the UTC day that contains the epoch time {@code nowNs}. */
     public int inDay(final long accountId, final long nowNs)
     {
         return placed.getOrDefault(accountId, NO_ORDERS).inDayOf(nowNs);
     }
 
-    /** The limits of all accounts. */
+    /** Saves or loads the exchange-wide limits. */
     void image(final ModelImage image)
     {
         if (image.value(null != ofAll))
@@ -148,7 +122,7 @@ public final class OrderRates
         }
     }
 
-    /** The limits of an account, and what it has placed. */
+    /** Saves or loads an account's limits and order counts. */
     void image(final ModelImage image, final long accountId)
     {
         if (image.value(own.containsKey(accountId)))
@@ -161,7 +135,7 @@ public final class OrderRates
         }
     }
 
-    /** Take what a snapshot has of an account. */
+    /** Restores an account's limits and order counts from a node snapshot. */
     void restore(
         final long accountId, final Limits limits, final long timeNs, final int inTenSeconds, final int inDay)
     {

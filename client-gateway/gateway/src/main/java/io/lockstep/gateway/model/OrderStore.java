@@ -17,15 +17,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The gateway's additions to the {@link OrderProjection}: orders by account and by client order id, price levels, and a
+ * Extends the {@link OrderProjection} for the gateway: indexes by account and client order id, price levels, and a
  * bounded history. The {@link ModelListener} gets every order from the projection, never from the history. Not
  * thread-safe.
  */
 final class OrderStore implements OrderListener
 {
-    /** Closed orders that are kept of all accounts together. */
+    /** Closed orders retained across all accounts. */
     static final int MAX_CLOSED_ORDERS = 250_000;
-    /** Trades that are kept of all accounts together; one between two accounts counts for both. */
+    /** Fills retained across all accounts. A trade takes two entries, one per side. */
     static final int MAX_ACCOUNT_TRADES = 1_000_000;
 
     final OrderProjection projection = new OrderProjection(this);
@@ -37,7 +37,7 @@ final class OrderStore implements OrderListener
     private final HistoryPool<OrderEntry> closedOrders;
     private final HistoryPool<AccountTrade> accountTrades;
     private long accountMarketCount;
-    /** The side of a trade that is being applied. */
+    /** The fill currently being applied. */
     private AccountTrade fill;
 
     OrderStore(final ModelState state, final int maxClosedOrders, final int maxTrades)
@@ -47,7 +47,7 @@ final class OrderStore implements OrderListener
         this.accountTrades = new HistoryPool<>(maxTrades, MAX_ACCOUNT_TRADES);
     }
 
-    /** An open order, a closed one that is still kept, or null. */
+    /** Returns an open or recently closed order, or null. */
     OrderView order(final long orderId)
     {
         final OrderView open = projection.order(orderId);
@@ -171,7 +171,10 @@ final class OrderStore implements OrderListener
         }
     }
 
-    /** Orders, trades and lists of an account. Its open orders may be left to {@link #imageOfOpenOrder}. */
+    /**
+     * Saves or loads an account's orders, trades and lists. A large account's open orders follow separately, through
+     * {@link #imageOfOpenOrder}.
+     */
     void image(final ModelImage image, final AccountView account, final boolean hasOpenOrders)
     {
         image.each(new ArrayList<>(account.markets()), null, (known) ->
@@ -187,7 +190,7 @@ final class OrderStore implements OrderListener
             market.image(image, closedOrders, accountTrades, (order) -> image(image, order));
             return market;
         });
-        // There are no more orders than events, so no order has a higher id than the last event.
+        // Every order causes an event, so the last event sequence is an upper bound for order ids.
         final long lastSeq = account.restoredEventSeq();
         lists.image(
             image, account.accountId(), new MissingHistory(lastSeq, 0, state.clusterTimeNs, lastSeq), this::order);
@@ -204,7 +207,9 @@ final class OrderStore implements OrderListener
         return order;
     }
 
-    /** An open order of an account that was written before. Of several copies the first counts. */
+    /**
+     * Saves or loads one open order of an account in an earlier part. If an order occurs twice, the first copy wins.
+     */
     void imageOfOpenOrder(final ModelImage image, final OrderView known)
     {
         final OrderView order = OrderCodec.image(image, known);
@@ -212,7 +217,7 @@ final class OrderStore implements OrderListener
         (isCopy ? new OrderAmendments() : amendments).image(image, order);
         if (image.isReading() && !isCopy)
         {
-            // The account's lists came with orders of their own, which must become the model's.
+            // Reuse the instance that was loaded with the order's list, so that list and model share it.
             final OrderView listed = lists.openOrder(order.orderId());
             restore(null == listed ? order : listed);
         }
@@ -234,7 +239,7 @@ final class OrderStore implements OrderListener
         }
     }
 
-    /** Takes a list of a snapshot, which has only its open orders. */
+    /** Restores a list from a node snapshot, which holds only the list's open orders. */
     void restore(final OrderListView list)
     {
         for (int i = 0; i < list.orderCount(); i++)

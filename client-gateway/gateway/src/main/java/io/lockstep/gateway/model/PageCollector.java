@@ -5,11 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * Collects one page of an account's orders or trades from its markets, in memory proportional to the page.
- *
- * @param <T> orders or trades.
- */
+/** Collects one page of an account's orders or trades across its markets, in memory proportional to the page. */
 final class PageCollector<T extends HistoryEntry>
 {
     private static final Comparator<HistoryEntry> BY_ID = Comparator.comparingLong(HistoryEntry::entryId);

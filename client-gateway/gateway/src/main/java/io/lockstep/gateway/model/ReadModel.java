@@ -9,66 +9,47 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Everything that the gateway can read: reference data, accounts with balances, orders and trades, price levels. A pure
- * function of the event stream up to {@link #eventSeq()}. Between the events of one command it is in between states;
- * read only {@link #isAtCommandBoundary()}. One thread applies and reads.
+ * The gateway's in-memory projection of the event stream: reference data, accounts, balances, orders, trades and price
+ * levels. It is a pure function of the events up to {@link #eventSeq()}. It is inconsistent between the events of one
+ * command, so read it only while {@link #isAtCommandBoundary()}. One thread applies events and reads.
  */
 public final class ReadModel
 {
-    /** Ended orders kept of one account in one instrument. */
+    /** Closed orders retained per account and instrument. */
     public static final int DEFAULT_MAX_CLOSED_ORDERS = 2_000;
-    /** Trades kept of one account in one instrument, and of one instrument. */
+    /** Trades retained per account and instrument, and public trades retained per instrument. */
     public static final int DEFAULT_MAX_TRADES = 1_000;
 
     static final int INSTRUMENTS_OWN_GROUP = 0;
 
-    /** Volatile for {@link #orderRates()}. */
+    /** Volatile because other threads call {@link #orderRates()}. */
     private volatile ModelState state;
     private EventApplier applier;
 
-    /** A model that keeps the default number of closed orders and trades. */
     public ReadModel()
     {
         this(DEFAULT_MAX_CLOSED_ORDERS, DEFAULT_MAX_TRADES);
     }
 
-    /**
-     * An empty model.
-     *
-     * @param maxClosedOrders kept of one account in one instrument.
-     * @param maxTrades       kept of one account in one instrument, and of one instrument.
-     */
+    /** The limits apply per account and instrument; {@code maxTrades} also bounds an instrument's public trades. */
     public ReadModel(final int maxClosedOrders, final int maxTrades)
     {
         state = new ModelState(maxClosedOrders, maxTrades);
         applier = new EventApplier(state);
     }
 
-    /**
-     * Tell somebody of all that changes from here on.
-     *
-     * @param modelListener to call on this thread.
-     */
+    /** Sets the listener for all later changes. It is called on the model's thread. */
     public void listen(final ModelListener modelListener)
     {
         state.listener = modelListener;
     }
 
-    /**
-     * Pass the orders that an account cancels from here on to a collector.
-     *
-     * @param accountId whose orders.
-     * @param collector until {@link #detach}.
-     */
+    /** Passes the orders that an account cancels to a collector, until {@link #detach}. */
     public void attach(final long accountId, final CancelCollector collector)
     {
         state.cancelCollectors.computeIfAbsent(accountId, (key) -> new ArrayList<>()).add(collector);
     }
 
-    /**
-     * @param accountId as attached.
-     * @param collector as attached.
-     */
     public void detach(final long accountId, final CancelCollector collector)
     {
         final List<CancelCollector> collectors = state.cancelCollectors.get(accountId);
@@ -79,10 +60,8 @@ public final class ReadModel
     }
 
     /**
-     * Applies one event. After an exception the model is not at a command boundary, and must not be used.
+     * Applies the event whose SBE message header is at {@code offset}. After an exception the model must not be used.
      *
-     * @param buffer that holds the event.
-     * @param offset of its SBE message header.
      * @throws io.lockstep.client.event.UnknownEventException for an event that this version does not know.
      */
     public void apply(final DirectBuffer buffer, final int offset)
@@ -90,135 +69,83 @@ public final class ReadModel
         applier.apply(buffer, offset);
     }
 
-    /**
-     * The last event applied.
-     *
-     * @return its sequence, 0 for none.
-     */
+    /** The sequence of the last applied event; 0 if there is none. */
     public long eventSeq()
     {
         return state.eventSeq;
     }
 
     /**
-     * Whether the last event was the last of its command, so that what is read is one consistent state.
-     *
-     * @return true if so.
+     * Whether the model is consistent: the last event completed its command, and replay has reached the saved state.
      */
     public boolean isAtCommandBoundary()
     {
         return state.isAtCommandBoundary && state.eventSeq >= state.restoredEventSeq;
     }
 
-    /**
-     * Cluster time of the last event.
-     *
-     * @return nanoseconds since the epoch.
-     */
+    /** Cluster time of the last event, since the epoch. */
     public long clusterTimeNs()
     {
         return state.clusterTimeNs;
     }
 
-    /**
-     * Name of the chain of events.
-     *
-     * @return unsigned; 0 before genesis.
-     */
+    /** The unsigned id of the event chain; 0 before genesis. */
     public long chainId()
     {
         return state.chainId;
     }
 
-    /**
-     * Balance changes that should have been seen and were not; anything but 0 is a fault of the stream or of this.
-     *
-     * @return their number.
-     */
+    /** The number of skipped balance versions. Any value but 0 indicates a bug in the event stream or the model. */
     public long versionGapCount()
     {
         return state.versionGapCount;
     }
 
-    /**
-     * Assets and instruments now.
-     *
-     * @return immutable, safe to hand to another thread.
-     */
+    /** The current assets and instruments. Immutable, so any thread may use the result. */
     public ReferenceData referenceData()
     {
         return state.referenceData;
     }
 
-    /**
-     * Limits on new orders, and what counts towards them.
-     *
-     * @return them, safe to hand to another thread.
-     */
+    /** Callable from any thread, and the result is thread-safe. */
     public OrderRates orderRates()
     {
         return state.orderRates;
     }
 
-    /**
-     * Find an account.
-     *
-     * @param accountId of it.
-     * @return the account, or null.
-     */
+    /** Returns null for an unknown account. */
     public AccountView account(final long accountId)
     {
         return state.account(accountId);
     }
 
-    /**
-     * Find an order of any account, open or closed lately.
-     *
-     * @param orderId of it.
-     * @return the order, or null.
-     */
+    /** Returns an open or recently closed order of any account, or null. */
     public OrderState order(final long orderId)
     {
         return state.orders.order(orderId);
     }
 
-    /**
-     * Order lists of all accounts.
-     *
-     * @return them, to be read at once.
-     */
+    /** A live view; read it before the next event is applied. */
     public OrderLists orderLists()
     {
         return state.orders.lists;
     }
 
-    /**
-     * What owners changed of the quantity of their orders.
-     *
-     * @return amendments of all orders that are here, to be read at once.
-     */
+    /** A live view; read it before the next event is applied. */
     public OrderAmendments amendments()
     {
         return state.orders.amendments;
     }
 
-    /**
-     * Price levels and trades of an instrument.
-     *
-     * @param instrumentId of it.
-     * @return the book, or null when there is no such instrument.
-     */
+    /** Returns null for an unknown instrument. */
     public BookView book(final int instrumentId)
     {
         return state.book(instrumentId);
     }
 
     /**
-     * What fills of an account cost now in an instrument.
-     *
-     * @param account    that trades.
-     * @param instrument in which.
-     * @return rates of its group here, else of its group everywhere, else the instrument's own.
+     * Returns an account's effective fee rates: its fee group's rates for the instrument, else the group's default
+     * rates, else the instrument's own.
      */
     public FeeRates fees(final AccountView account, final Instrument instrument)
     {
@@ -232,7 +159,7 @@ public final class ReadModel
         return null == rates ? new FeeRates(instrument.makerFeePpm(), instrument.takerFeePpm()) : rates;
     }
 
-    /** Estimates the heap that the model takes, in time proportional to the number of markets. */
+    /** Estimates the model's heap usage, in time proportional to the number of markets. */
     public long heapBytes()
     {
         return state.heapBytes();
@@ -244,9 +171,8 @@ public final class ReadModel
     }
 
     /**
-     * Become another model. The books of this one stay the same objects for those who hold them.
-     *
-     * @param other that is not to be used any more.
+     * Takes over the contents of another model, which must not be used afterwards. References to this model's books
+     * stay valid.
      */
     public void take(final ReadModel other)
     {
@@ -258,21 +184,15 @@ public final class ReadModel
     }
 
     /**
-     * When it was written while events came in, the last event that any part of it had. All of it has that event when
-     * it was read up to there.
-     *
-     * @return the event's sequence; 0 for a model that was not written.
+     * The last event reflected in any part of the saved model; 0 if the model was not loaded from a file. The model is
+     * consistent once replay reaches this event.
      */
     public long restoredEventSeq()
     {
         return state.restoredEventSeq;
     }
 
-    /**
-     * Whether it was made of a snapshot, and knows nothing of the time before.
-     *
-     * @return true if so.
-     */
+    /** Whether the model was built from a node snapshot, and so lacks earlier trades and closed orders. */
     public boolean isHistoryMissing()
     {
         return null != state.missing;

@@ -28,7 +28,7 @@ final class ReferenceDataCodec
         image.each(assets, NO_ASSET, (asset) -> image(image, asset));
         final List<Instrument> instruments = new ArrayList<>(known.instruments());
         image.each(instruments, NO_INSTRUMENT, (instrument) -> image(image, instrument));
-        // Sorted, since equal models must write the same bytes, whatever was created first.
+        // Sorted, so that equal models serialize to the same bytes regardless of creation order.
         final List<Map.Entry<String, Integer>> names =
             new ArrayList<>(new TreeMap<>(known.instrumentIdsByName()).entrySet());
         image.each(names, Map.entry("", 0), (name) ->

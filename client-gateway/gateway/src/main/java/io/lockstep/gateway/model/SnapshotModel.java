@@ -26,12 +26,12 @@ import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Makes a model of the records of a node's snapshot: accounts, balances, open orders, instruments and fees. What a
- * snapshot does not have counts as no longer kept: orders that had ended, and trades. Single-threaded.
+ * Builds a read model from the records of a node snapshot: accounts, balances, open orders, instruments and fees. A
+ * snapshot has no closed orders or trades, so the model treats those as evicted. Not thread-safe.
  */
 public final class SnapshotModel
 {
-    /** Every exchange has it from its genesis on, so a snapshot does not name it. */
+    /** Fixed at genesis for every exchange, so a snapshot does not store it. */
     private static final long REVENUE_ACCOUNT_ID = 1;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -52,17 +52,15 @@ public final class SnapshotModel
     private long eventPosition;
     private long chainHash;
     private long recordCount;
-    /** Of the order whose record comes next. */
+    /** Set by the records that precede an order record, and applied to that order. */
     private int trailingDelta;
     private boolean isPending;
     private boolean isWhole;
 
     /**
-     * Take the next record.
+     * Applies the record whose SBE message header is at {@code offset}.
      *
-     * @param buffer that holds the record.
-     * @param offset of its SBE message header.
-     * @throws IllegalArgumentException when no model can be made of it.
+     * @throws IllegalArgumentException if no model can be built from this snapshot.
      */
     public void onRecord(final DirectBuffer buffer, final int offset)
     {
@@ -92,7 +90,7 @@ public final class SnapshotModel
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(fees.wrap(buffer, body, length, version));
             case SnapshotEndDecoder.TEMPLATE_ID ->
             {
-                // It counts itself, but not the record of the beginning.
+                // The end record's count excludes the begin and end records.
                 isWhole = end.wrap(buffer, body, length, version).recordCount() == recordCount - 2;
                 if (!isWhole)
                 {
@@ -101,66 +99,41 @@ public final class SnapshotModel
             }
             default ->
             {
-                // What the core alone needs, such as the transfers that it remembers.
+                // Records that only the core needs, such as transfer ids for deduplication.
             }
         }
     }
 
-    /**
-     * Whether the first record was taken; {@link #eventSeq()} is known from then on.
-     *
-     * @return true if so.
-     */
+    /** Whether the begin record has been applied; {@link #eventSeq()} is valid from then on. */
     public boolean hasBegun()
     {
         return null != missing;
     }
 
-    /**
-     * Whether the last record was taken.
-     *
-     * @return true if so.
-     */
+    /** Whether the end record has been applied. */
     public boolean isWhole()
     {
         return isWhole;
     }
 
-    /**
-     * The last event before the snapshot.
-     *
-     * @return its sequence; 0 when there was none.
-     */
+    /** The sequence of the last event before the snapshot; 0 if there was none. */
     public long eventSeq()
     {
         return model.eventSeq();
     }
 
-    /**
-     * Where the event stream goes on after the snapshot.
-     *
-     * @return position, bytes.
-     */
+    /** The byte position in the event stream at which replay resumes. */
     public long eventPosition()
     {
         return eventPosition;
     }
 
-    /**
-     * Of the last event before the snapshot.
-     *
-     * @return unsigned.
-     */
+    /** The unsigned chain hash of the last event before the snapshot. */
     public long chainHash()
     {
         return chainHash;
     }
 
-    /**
-     * What was made of the records.
-     *
-     * @return the model.
-     */
     public ReadModel model()
     {
         return model;
@@ -195,7 +168,7 @@ public final class SnapshotModel
             record.ownTakerFeePpm(), record.priceBandBps(), record.instrumentStatus(), null);
         if (null != known.instrument(restored.symbol()) || restored.compactSymbol().isEmpty())
         {
-            // The one that was created first has the short name, and a snapshot does not tell which it was.
+            // On a name clash the older instrument keeps the compact symbol, but a snapshot has no creation order.
             throw new IllegalArgumentException("the name of " + restored.symbol() + " depends on older events");
         }
         final long lastTicks = record.lastTradePriceTicks();
@@ -219,7 +192,7 @@ public final class SnapshotModel
     {
         if (0 == record.version())
         {
-            return; // the core has room for it, and it never changed
+            return; // A slot that the core allocated but never used.
         }
         state.balanceCount++;
         state.accountOf(record.accountId()).restore(
@@ -265,7 +238,7 @@ public final class SnapshotModel
         final boolean hasFills = 0 != record.cumLots();
         final OrderStatus status = isPending ? OrderStatus.PENDING_NEW : isWaiting ? OrderStatus.PENDING_TRIGGER :
             hasFills ? OrderStatus.PARTIALLY_FILLED : OrderStatus.NEW;
-        // A snapshot has only the time of creation. Its own time stands for later changes.
+        // A snapshot stores only an order's creation time, so the snapshot's time stands in for the last fill.
         final OrderView restored = new OrderView(terms, new OrderProgress(
             record.leavesLots() * lot, isWaiting ? 0 : record.shownLots() * lot, record.cumLots() * lot,
             record.cumQuoteAmount(), isWaiting ? OrderState.NONE : record.createTimeNs(),
@@ -277,7 +250,7 @@ public final class SnapshotModel
         state.orders.amendments.miss(restored);
     }
 
-    /** It comes after its orders, of which one is open. */
+    /** A list record follows the records of its orders, and at least one of them is open. */
     private void onOrderList(final OrderListRecordDecoder record)
     {
         final int orderCount = switch (record.contingencyType())

@@ -7,21 +7,11 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 
 /**
- * What the trades of one instrument come to over a span of time. Immutable. Without trades the ids are -1, the
- * sums are 0, and only the previous price has a meaning.
+ * Trade statistics of one instrument over an inclusive range of epoch times. Prices and quantities are mantissas at the
+ * instrument's scales; the quote amount is in minor units. Without trades, the ids are -1, the sums are 0, and only the
+ * previous price is meaningful.
  *
- * @param openTimeMs    first moment of the span, milliseconds since the epoch.
- * @param closeTimeMs   last moment of the span.
- * @param count         trades.
- * @param firstTradeId  id of the first.
- * @param lastTradeId   id of the last.
- * @param previousPrice of the last trade before the span; 0 for none.
- * @param openPrice     of the first trade.
- * @param highPrice     the highest.
- * @param lowPrice      the lowest.
- * @param closePrice    of the last trade.
- * @param quantity      traded, mantissa of the instrument.
- * @param quoteAmount   paid, minor units of the quote asset.
+ * @param previousPrice the last trade price before the range; 0 if there is none.
  */
 public record TradeSummary(
     long openTimeMs,
@@ -41,21 +31,13 @@ public record TradeSummary(
     private static final int PERCENT_SCALE = 3;
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-    /**
-     * From the first trade to the last.
-     *
-     * @return mantissa of the instrument; 0 without trades.
-     */
+    /** Close price minus open price, as a mantissa; 0 without trades. */
     public long priceChange()
     {
         return count > 0 ? closePrice - openPrice : 0;
     }
 
-    /**
-     * From the first trade to the last, of the first price.
-     *
-     * @return decimal text.
-     */
+    /** The price change in percent of the open price, as decimal text. */
     public String priceChangePercent()
     {
         return (0 == openPrice ? BigDecimal.ZERO.setScale(PERCENT_SCALE) : BigDecimal.valueOf(priceChange())
@@ -63,12 +45,7 @@ public record TradeSummary(
             .toPlainString();
     }
 
-    /**
-     * What a unit cost on average.
-     *
-     * @param instrument that was traded.
-     * @return decimal text; the last price when nothing was traded.
-     */
+    /** The volume-weighted average price as decimal text; the previous price if there were no trades. */
     public String averagePrice(final Instrument instrument)
     {
         final int scale = Math.max(AVERAGE_SCALE, instrument.priceScale());

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-/** What neighbouring trades come to. Mutable; only the read model's thread touches it. */
+/** Accumulates the OHLCV figures of consecutive trades. Confined to the read model's thread. */
 final class TradeSums
 {
     private static final long NO_TRADE = -1;
@@ -18,7 +18,7 @@ final class TradeSums
     long lowPrice;
     long closePrice;
 
-    /** No trades yet: all prices are the last one before. */
+    /** Until the first trade, all prices equal the previous close. */
     TradeSums(final long beginMs, final long previousPrice)
     {
         this.beginMs = beginMs;
@@ -78,7 +78,7 @@ final class TradeSums
         closePrice = price;
     }
 
-    /** Writes what is known, or makes another. */
+    /** Saves {@code known}, or loads a new instance. */
     static TradeSums image(final ModelImage image, final TradeSums known)
     {
         final long beginMs = image.value(known.beginMs);

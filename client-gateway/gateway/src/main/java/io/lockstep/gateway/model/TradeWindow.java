@@ -5,9 +5,9 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sums up the trades of the last hours or minutes, exactly and in bounded memory. Trades are kept in slices of time,
- * each a millisecond long while there are few. When the slices become too many, they are made twice as long. A slice
- * leaves as a whole, so the span may begin one slice late; the summary says when it begins. One thread.
+ * Computes exact trade statistics over a sliding window, in bounded memory. Trades are grouped into time slices,
+ * initially one millisecond long; the length doubles when there are too many slices. A slice expires as a whole, so the
+ * window may start up to one slice late. The summary reports the actual start. Not thread-safe.
  */
 final class TradeWindow
 {
@@ -24,7 +24,7 @@ final class TradeWindow
     private long lowPrice;
     private boolean hasExtremes;
 
-    /** Trades of neighbouring moments. */
+    /** The aggregated trades of one time slice. */
     private static final class Slice
     {
         private final MantissaSum quantity = new MantissaSum();
@@ -60,7 +60,7 @@ final class TradeWindow
             quoteAmount.add(trade.quoteAmount());
         }
 
-        /** Writes what is known, or makes another. */
+        /** Saves {@code known}, or loads a new instance. */
         private static Slice image(final ModelImage image, final Slice known)
         {
             final long firstMs = image.value(known.firstMs);
@@ -92,12 +92,7 @@ final class TradeWindow
         }
     }
 
-    /**
-     * An empty window.
-     *
-     * @param lengthMs  of the span, milliseconds.
-     * @param maxSlices kept at most, from 4.
-     */
+    /** {@code maxSlices} must be at least 4. */
     TradeWindow(final long lengthMs, final int maxSlices)
     {
         this.lengthMs = lengthMs;
@@ -132,10 +127,8 @@ final class TradeWindow
     }
 
     /**
-     * Sum up the span that ends now.
-     *
-     * @param nowMs milliseconds since the epoch; the last trade counts also when the clock of the cluster is ahead.
-     * @return what its trades come to.
+     * Summarizes the window that ends at the epoch time {@code nowMs}, or at the last trade if the cluster's clock is
+     * ahead.
      */
     TradeSummary summary(final long nowMs)
     {
@@ -155,7 +148,7 @@ final class TradeWindow
             lowPrice, last.closePrice, quantity.value(), quoteAmount.value());
     }
 
-    /** Drop what began before the span. */
+    /** Evicts the slices that begin before the window. */
     private void forget(final long closeMs)
     {
         for (Slice first = slices.peekFirst();
@@ -172,7 +165,7 @@ final class TradeWindow
         }
     }
 
-    /** Slices begin at multiples of their length, so that two short ones fit into a long one. */
+    /** Adapts the slice length. Slices are aligned to their length, so two short ones merge into one long one. */
     private void fitSlices()
     {
         if (sliceBits > 0 && slices.size() < maxSlices / 4)
@@ -226,7 +219,7 @@ final class TradeWindow
         hasExtremes &= !image.isReading();
     }
 
-    /** Trades may be missing, up to this one. */
+    /** Marks the trades up to and including {@code last} as unavailable. */
     void miss(final TradeView last)
     {
         beginMs = TimeUnit.NANOSECONDS.toMillis(last.timeNs()) + 1;

@@ -1,4 +1,5 @@
 /**
- * What the event stream has told so far, arranged for reading. No I/O and no clock: events in, questions answered.
+ * The read model: an in-memory projection of the event stream, indexed for the gateway's queries. It does no I/O and
+ * reads no clock.
  */
 package io.lockstep.gateway.model;

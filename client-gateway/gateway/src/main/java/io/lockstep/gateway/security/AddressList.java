@@ -11,12 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Networks that a key may be used from; an empty list is all of them. Immutable; any thread. */
+/** The IP allow list of an API key. An empty list allows every address. Immutable. */
 public final class AddressList
 {
-    /** From wherever. */
     public static final AddressList ANYWHERE = new AddressList(List.of(), List.of());
-    /** What a list takes. */
+    /** Describes the accepted syntax in error messages. */
     public static final String RULE = "IP addresses and networks such as 192.0.2.7,10.0.0.0/8,2001:db8::/32";
 
     /** Netty ignores an IPv6 zone, which could then carry a line break or a separator into the key file. */
@@ -31,12 +30,7 @@ public final class AddressList
         this.networks = networks;
     }
 
-    /**
-     * Read a list.
-     *
-     * @param texts addresses, and networks with the number of their common bits behind a slash.
-     * @return the list; null when one is neither.
-     */
+    /** Parses IP addresses and CIDR networks. Returns null if any entry is invalid. */
     public static AddressList of(final List<String> texts)
     {
         final List<String> stripped = new ArrayList<>();
@@ -57,7 +51,7 @@ public final class AddressList
     private static IpSubnetFilterRule networkOf(final String text)
     {
         final int slash = text.indexOf('/');
-        // A name would be looked up.
+        // Parse literals only: InetAddress.getByName would do a DNS lookup for a host name.
         final byte[] address = NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
         if (null == address || !STORABLE.matcher(text).matches())
         {
@@ -75,12 +69,7 @@ public final class AddressList
         }
     }
 
-    /**
-     * Look for a client.
-     *
-     * @param client to look for; null when its address is not known.
-     * @return whether it is in one of the networks.
-     */
+    /** An unknown client address, passed as null, matches only the empty list. */
     public boolean permits(final InetAddress client)
     {
         if (networks.isEmpty() || null == client)
@@ -91,11 +80,7 @@ public final class AddressList
         return networks.stream().anyMatch((network) -> network.matches(socket));
     }
 
-    /**
-     * The list as it was written.
-     *
-     * @return addresses and networks.
-     */
+    /** The entries as they were configured. */
     public List<String> texts()
     {
         return texts;

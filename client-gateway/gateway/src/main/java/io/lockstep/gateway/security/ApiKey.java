@@ -6,12 +6,10 @@ import java.net.InetAddress;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * One API key: whose it is, what it may do, and what proves that its owner has signed a request. Immutable; any thread.
- */
+/** An API key: its account, its permissions, and the credential that verifies its signatures. Immutable. */
 public final class ApiKey
 {
-    /** Account of a key that belongs to none. */
+    /** The account id of a key that belongs to no account. */
     public static final long NO_ACCOUNT = 0;
 
     private final String key;
@@ -20,14 +18,7 @@ public final class ApiKey
     private final Set<Permission> permissions;
     private final KeyOptions options;
 
-    /**
-     * A key that signs with HMAC-SHA256.
-     *
-     * @param key         public name of it.
-     * @param secret      that signs.
-     * @param accountId   whose it is, or {@link #NO_ACCOUNT}.
-     * @param permissions what it may do.
-     */
+    /** Creates an HMAC-SHA256 key with default options. The account may be {@link #NO_ACCOUNT}. */
     public ApiKey(final String key, final String secret, final long accountId, final Set<Permission> permissions)
     {
         this(key, HmacSecret.of(secret), accountId, permissions, KeyOptions.DEFAULT);
@@ -47,66 +38,40 @@ public final class ApiKey
         this.options = options;
     }
 
-    /** The same key with another secret or public key. */
     ApiKey with(final Credential newCredential)
     {
         return new ApiKey(key, newCredential, accountId, permissions, options);
     }
 
-    /** The same key with other options. */
     ApiKey with(final KeyOptions newOptions)
     {
         return new ApiKey(key, credential, accountId, permissions, newOptions);
     }
 
-    /**
-     * Public name of the key.
-     *
-     * @return what X-MBX-APIKEY carries.
-     */
+    /** The key's public identifier, as sent in the X-MBX-APIKEY header. */
     public String key()
     {
         return key;
     }
 
-    /**
-     * Account that the key belongs to.
-     *
-     * @return its id, or {@link #NO_ACCOUNT}.
-     */
+    /** The key's account, or {@link #NO_ACCOUNT}. */
     public long accountId()
     {
         return accountId;
     }
 
-    /**
-     * Whether the key may do something.
-     *
-     * @param permission for it.
-     * @return true if it may.
-     */
     public boolean permits(final Permission permission)
     {
         return permissions.contains(permission);
     }
 
-    /**
-     * Whether a signature is the one of this key over a payload.
-     *
-     * @param payload   that was signed.
-     * @param signature as it was sent.
-     * @return true if it is.
-     */
+    /** Whether a signature, as the client sent it, is valid for the payload. */
     public boolean verifies(final SignedPayload payload, final String signature)
     {
         return !payload.mimicsRoute() && credential.verifies(payload, signature);
     }
 
-    /**
-     * Throw unless a payload has a valid signature of this key, in a scheme that the key accepts.
-     *
-     * @param payload with its signature.
-     */
+    /** Throws unless the payload has a valid signature of this key, in a scheme that the key accepts. */
     public void authenticate(final SignedPayload payload)
     {
         if (null == payload.signature())
@@ -123,12 +88,7 @@ public final class ApiKey
         }
     }
 
-    /**
-     * The signature of this key over a payload.
-     *
-     * @param payload to sign.
-     * @return 32 bytes.
-     */
+    /** Returns the 32-byte HMAC of a payload. Throws for an Ed25519 key. */
     public byte[] sign(final SignedPayload payload)
     {
         if (credential instanceof HmacSecret secret)
@@ -138,11 +98,7 @@ public final class ApiKey
         throw new IllegalStateException("only the client can sign with " + key);
     }
 
-    /**
-     * Name, account and permissions; never the secret.
-     *
-     * @return for logs.
-     */
+    /** Safe for logs: omits the secret. */
     public String toString()
     {
         return "ApiKey{" + key + ", account=" + accountId + ", permissions=" + permissions + '}';
@@ -153,21 +109,12 @@ public final class ApiKey
         return credential;
     }
 
-    /**
-     * What the key may do.
-     *
-     * @return a set of its own.
-     */
+    /** Returns a copy. */
     public Set<Permission> permissions()
     {
         return permissions.isEmpty() ? EnumSet.noneOf(Permission.class) : EnumSet.copyOf(permissions);
     }
 
-    /**
-     * Where the key may be used.
-     *
-     * @return the list.
-     */
     public AddressList addresses()
     {
         return options.addresses();
@@ -188,22 +135,13 @@ public final class ApiKey
         return options;
     }
 
-    /**
-     * Whether a client may use the key.
-     *
-     * @param client address of the client; null when it is not known.
-     * @return true if it may.
-     */
+    /** Whether the key's allow list admits a client address, which is null if unknown. */
     public boolean permits(final InetAddress client)
     {
         return addresses().permits(client);
     }
 
-    /**
-     * Whether its owner signs with a key pair, of which only the public half is known here.
-     *
-     * @return false when both sides share a secret.
-     */
+    /** True for an Ed25519 key, false for a shared HMAC secret. */
     public boolean hasPublicKey()
     {
         return credential instanceof Ed25519Key;

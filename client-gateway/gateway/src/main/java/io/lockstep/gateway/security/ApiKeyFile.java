@@ -36,8 +36,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The API keys of the gateway and the file that holds them, readable by its owner only. Look-ups may come from any
- * thread. A change is written to the file before it counts, one at a time, and blocks while it is.
+ * The gateway's API keys, backed by a file that only its owner may read. Lookups are thread-safe. Changes are
+ * serialized, and block until the file is fsynced; only then do they take effect.
  */
 public final class ApiKeyFile
 {
@@ -72,12 +72,10 @@ public final class ApiKeyFile
     }
 
     /**
-     * Read the keys; a file that does not exist yet has none.
+     * Loads the keys. A missing file means no keys.
      *
-     * @param file that holds them.
-     * @return the keys.
-     * @throws IOException       if it cannot be read.
-     * @throws SettingsException that names the line that is wrong, or if others than the owner may read the file.
+     * @throws SettingsException for an invalid line, which it names.
+     * @throws IllegalArgumentException if the file is accessible to users other than its owner.
      */
     public static ApiKeyFile load(final Path file) throws IOException
     {
@@ -106,12 +104,7 @@ public final class ApiKeyFile
         return keyFile;
     }
 
-    /**
-     * A key that is in no file; none can be created beside it.
-     *
-     * @param key to know.
-     * @return the key.
-     */
+    /** Returns an in-memory set of one key. It has no file, so keys cannot be added. */
     public static ApiKeyFile of(final ApiKey key)
     {
         final ApiKeyFile keys = new ApiKeyFile(null);
@@ -119,45 +112,28 @@ public final class ApiKeyFile
         return keys;
     }
 
-    /**
-     * Find a key.
-     *
-     * @param key that a request names.
-     * @return the key, or null.
-     */
+    /** Returns null for an unknown key. */
     public ApiKey find(final String key)
     {
         return keys.get(key);
     }
 
-    /**
-     * How many keys there are.
-     *
-     * @return the number.
-     */
     public int size()
     {
         return keys.size();
     }
 
-    /**
-     * All keys.
-     *
-     * @return them, by name.
-     */
+    /** All keys, sorted by name. */
     public List<ApiKey> all()
     {
         return List.copyOf(new TreeMap<>(keys).values());
     }
 
     /**
-     * Make a new key and write it down. When this returns the key survives a crash.
+     * Durably creates an HMAC key. The result is the only disclosure of its secret.
      *
-     * @param accountId   whose it is, or {@link ApiKey#NO_ACCOUNT}.
-     * @param permissions what it may do.
-     * @param options     of the key.
-     * @return its name and secret; the only time the secret is shown.
-     * @throws IOException if it could not be written; then there is no such key.
+     * @param accountId may be {@link ApiKey#NO_ACCOUNT}.
+     * @throws IOException if the file could not be written; the key is then not created.
      */
     public NewKey create(final long accountId, final Set<Permission> permissions, final KeyOptions options)
         throws IOException
@@ -167,14 +143,11 @@ public final class ApiKeyFile
     }
 
     /**
-     * Make a new key for somebody who has a key pair, and write it down.
+     * Durably creates a key for an Ed25519 public key in PEM format.
      *
-     * @param publicKey   Ed25519, in PEM.
-     * @param accountId   whose it is, or {@link ApiKey#NO_ACCOUNT}.
-     * @param permissions what it may do.
-     * @param options     of the key.
-     * @return its name; null when the public key is none.
-     * @throws IOException if it could not be written; then there is no such key.
+     * @param accountId may be {@link ApiKey#NO_ACCOUNT}.
+     * @return the new key's name; null if the public key is invalid.
+     * @throws IOException if the file could not be written; the key is then not created.
      */
     public String create(
         final String publicKey, final long accountId, final Set<Permission> permissions, final KeyOptions options)
@@ -197,11 +170,10 @@ public final class ApiKeyFile
     }
 
     /**
-     * Give a key another secret. The one that it has is no good from then on.
+     * Replaces a key's credential with a new HMAC secret, and invalidates the old one at once.
      *
-     * @param key name of it.
-     * @return the new secret, the only time that it is shown; null when there is no such key.
-     * @throws IOException if it could not be written; then nothing has changed.
+     * @return the only disclosure of the new secret; null for an unknown key.
+     * @throws IOException if the file could not be written; the key is then unchanged.
      */
     public NewKey rotate(final String key) throws IOException
     {
@@ -210,12 +182,10 @@ public final class ApiKeyFile
     }
 
     /**
-     * Give a key another public key. What was signed with the one that it has is no good from then on.
+     * Replaces a key's credential with an Ed25519 public key in PEM format, and invalidates the old one at once.
      *
-     * @param key       name of it.
-     * @param publicKey Ed25519, in PEM.
-     * @return false when there is no such key, or the public key is none.
-     * @throws IOException if it could not be written; then nothing has changed.
+     * @return false for an unknown key or an invalid public key.
+     * @throws IOException if the file could not be written; the key is then unchanged.
      */
     public boolean rotate(final String key, final String publicKey) throws IOException
     {
@@ -224,12 +194,9 @@ public final class ApiKeyFile
     }
 
     /**
-     * Change the options of a key.
+     * Updates a key's options. Returns false for an unknown key.
      *
-     * @param key    name of it.
-     * @param update from its present options to the new ones.
-     * @return false when there is no such key.
-     * @throws IOException if it could not be written; then nothing has changed.
+     * @throws IOException if the file could not be written; the key is then unchanged.
      */
     public boolean configure(final String key, final UnaryOperator<KeyOptions> update) throws IOException
     {
@@ -237,18 +204,16 @@ public final class ApiKeyFile
     }
 
     /**
-     * Take a key away.
+     * Revokes a key. Returns false for an unknown key.
      *
-     * @param key name of it.
-     * @return false when there is no such key.
-     * @throws IOException if it could not be written; then the key is still good.
+     * @throws IOException if the file could not be written; the key then stays valid.
      */
     public boolean revoke(final String key) throws IOException
     {
         return change(key, (old) -> null);
     }
 
-    /** Put in a key's place what the change makes of it; null takes it away. */
+    /** Replaces a key with the function's result; a null result removes the key. */
     private synchronized boolean change(final String name, final UnaryOperator<ApiKey> change) throws IOException
     {
         final ApiKey old = keys.get(name);
@@ -271,21 +236,15 @@ public final class ApiKeyFile
     }
 
     /**
-     * Hear of keys that are no longer good as they were: revoked, with another secret, or with other options.
-     *
-     * @param listener called with the key as it was, after it ended, on whatever thread.
+     * Registers a listener that receives the old key after each revocation, rotation or change of options. It may be
+     * called on any thread.
      */
     public void whenVoid(final Consumer<ApiKey> listener)
     {
         voidListeners.add(listener);
     }
 
-    /**
-     * What a new key's owner is given.
-     *
-     * @param key    public name.
-     * @param secret that signs.
-     */
+    /** The name and secret of a new or rotated key, to be returned to its owner. */
     public record NewKey(String key, String secret)
     {
         @Override
@@ -296,8 +255,8 @@ public final class ApiKeyFile
     }
 
     /**
-     * The file as it is at this moment, whoever has changed it, without the lines of one key, which hold its secret.
-     * Those of another follow at its end, unless that is null.
+     * Rereads the file, to preserve manual edits, and returns its content without the lines of {@code oldName}. The
+     * lines of {@code added} are appended unless it is null.
      */
     private byte[] contentWith(final String oldName, final ApiKey added) throws IOException
     {
@@ -315,9 +274,9 @@ public final class ApiKeyFile
         }
         final byte[] present = Files.readAllBytes(file);
         final Charset charset = charsetOf(present);
-        // This encoding gives each byte back, whatever it means.
+        // ISO-8859-1 round-trips every byte, even invalid UTF-8.
         final Charset exact = StandardCharsets.UTF_8.equals(charset) ? StandardCharsets.ISO_8859_1 : charset;
-        // The empty lines are those that stood between the old key and what was before it.
+        // Trim the blank lines that preceded the removed key.
         final byte[] rest = PropertiesText.without(new String(present, exact), (name) -> isOf(oldName, name))
             .replaceFirst("\n{2,}$", "\n").getBytes(exact);
         if (PropertiesText.parse(TextFile.decode(file.toString(), rest)).stream()
@@ -329,7 +288,7 @@ public final class ApiKeyFile
         {
             return rest;
         }
-        // The line end closes a last line that has none. The empty line closes one that a backslash continues.
+        // The newline ends an unterminated last line. The blank line after it ends a backslash continuation.
         final byte[] lines = ('\n' + linesOf(added)).getBytes(charset);
         final byte[] content = Arrays.copyOf(rest, rest.length + lines.length);
         System.arraycopy(lines, 0, content, rest.length, lines.length);
@@ -368,7 +327,7 @@ public final class ApiKeyFile
             (key.requiresRouteSignature() ? prefix + ".requireRouteSignature=true" : "") + '\n';
     }
 
-    /** Replaces the file at once, or not at all. A link stays one. */
+    /** Replaces the file atomically and fsyncs it. A symbolic link is followed, not replaced. */
     private void write(final byte[] content) throws IOException
     {
         final Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
@@ -438,7 +397,7 @@ public final class ApiKeyFile
         return null == entry ? otherwise : rule.read(entry);
     }
 
-    /** Null when one is no permission. */
+    /** Returns null if any name is not a permission. */
     private static Set<Permission> permissionsOf(final String text)
     {
         final Set<Permission> permissions = EnumSet.noneOf(Permission.class);

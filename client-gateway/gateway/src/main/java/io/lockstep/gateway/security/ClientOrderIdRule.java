@@ -1,22 +1,19 @@
 package io.lockstep.gateway.security;
 
-/** The meaning of a new request whose client order id the account has used before. */
+/** How a new order is handled when its account has used the client order id before. */
 public enum ClientOrderIdRule
 {
-    /** It is a retry: the answer describes the first order, and no second one is placed. */
+    /** The request is a retry: the response describes the first order, and no second one is placed. */
     IDEMPOTENT,
-    /** It is rejected with -2010 while the first order is open, and places a new order after that has closed. */
+    /**
+     * The request is rejected with -2010 while the first order is open, and places a new order once that has closed.
+     */
     BINANCE;
 
-    /** The names, for an error message. */
+    /** Lists the valid names in error messages. */
     public static final String CHOICES = "IDEMPOTENT or BINANCE";
 
-    /**
-     * Find a rule by its exact name.
-     *
-     * @param name of the constant.
-     * @return null when there is none.
-     */
+    /** Returns the rule with exactly this name, or null. */
     public static ClientOrderIdRule named(final String name)
     {
         for (final ClientOrderIdRule rule : values())

@@ -1,14 +1,14 @@
 package io.lockstep.gateway.security;
 
-/** What proves that a request comes from the owner of a key. Immutable; any thread. */
+/** The secret or public key that verifies an API key's signatures. Immutable. */
 interface Credential
 {
-    /** Whether a signature, as it was sent, belongs to a payload. */
+    /** Whether a signature, as the client sent it, is valid for the payload. */
     boolean verifies(SignedPayload payload, String signature);
 
-    /** Last part of its name in the file of keys. */
+    /** The last segment of the credential's property name in the key file. */
     String propertyName();
 
-    /** As it stands in the file of keys. */
+    /** The credential's value in the key file. */
     String text();
 }

@@ -7,19 +7,14 @@ import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 
-/** The public half of a key pair, whose other half only the client has. */
+/** An Ed25519 public key. Only the client holds the private key. */
 record Ed25519Key(String text, PublicKey publicKey) implements Credential
 {
     static final String NAME = "ed25519";
 
     private static final String ALGORITHM = "Ed25519";
 
-    /**
-     * Read a key.
-     *
-     * @param pem its PEM text, with or without the first and the last line.
-     * @return the key; null when it is none.
-     */
+    /** Parses PEM text, with or without its BEGIN and END lines. Returns null if it is not a valid key. */
     static Ed25519Key of(final String pem)
     {
         final String text = pem.replaceAll("-----(BEGIN|END) PUBLIC KEY-----|\\s", "");
@@ -34,7 +29,7 @@ record Ed25519Key(String text, PublicKey publicKey) implements Credential
         }
     }
 
-    /** Base64, which clients percent-encode in a query; a plus is a plus there too. */
+    /** The signature is Base64, possibly percent-encoded. A literal plus is not decoded as a space. */
     @Override
     public boolean verifies(final SignedPayload payload, final String signature)
     {

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** A secret that client and gateway share. */
+/** An HMAC-SHA256 secret that client and gateway share. */
 record HmacSecret(String text, SecretKeySpec macKey) implements Credential
 {
     static final String NAME = "secret";
@@ -20,7 +20,7 @@ record HmacSecret(String text, SecretKeySpec macKey) implements Credential
         return new HmacSecret(text, new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), ALGORITHM));
     }
 
-    /** Hexadecimal in either case. Takes the same time wherever the signatures differ. */
+    /** The signature is hexadecimal, in either case. The comparison takes constant time. */
     @Override
     public boolean verifies(final SignedPayload payload, final String signature)
     {

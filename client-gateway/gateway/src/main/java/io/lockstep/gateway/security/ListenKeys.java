@@ -13,13 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Names under which the owners of accounts read what happens to them. Whoever has the name can read, so it is long and
- * random. Each API key has one at a time, so revoking a key ends no stream of another. It is good for an hour after it
- * was last asked for. Any thread.
+ * Issues listen keys: bearer tokens for an account's user data stream, so they are long and random. Each API key has at
+ * most one, so revoking an API key closes no other key's stream. A listen key expires an hour after its last renewal.
+ * Thread-safe.
  */
 public final class ListenKeys
 {
-    /** How long a key is good. */
     public static final long LIFE_MS = TimeUnit.MINUTES.toMillis(60);
 
     private static final int KEY_BYTES = 32;
@@ -30,37 +29,22 @@ public final class ListenKeys
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private final EpochClock clock;
 
-    /** Immutable. */
     private record ListenKey(ApiKey owner, long endMs)
     {
     }
 
-    /**
-     * No keys yet.
-     *
-     * @param clock that they end by.
-     */
     public ListenKeys(final EpochClock clock)
     {
         this.clock = clock;
     }
 
-    /**
-     * Hear of listen keys that are closed before their time.
-     *
-     * @param listener called with the name, on whatever thread.
-     */
+    /** Registers a listener for listen keys that are closed explicitly. It may be called on any thread. */
     public void whenClosed(final Consumer<String> listener)
     {
         listeners.add(listener);
     }
 
-    /**
-     * The listen key of an API key, which is good for another hour.
-     *
-     * @param owner that asks.
-     * @return the listen key, a new one when there was none.
-     */
+    /** Returns an API key's listen key and renews it for an hour. Creates one if there is none, or it has expired. */
     public synchronized String open(final ApiKey owner)
     {
         final String known = names.get(owner);
@@ -73,11 +57,7 @@ public final class ListenKeys
         return name;
     }
 
-    /**
-     * Make a listen key good for another hour. Its owner stays.
-     *
-     * @param name of the listen key.
-     */
+    /** Renews a listen key for an hour, without changing its owner. */
     public synchronized void keepAlive(final String name)
     {
         byName.computeIfPresent(name, (key, known) -> new ListenKey(known.owner(), clock.time() + LIFE_MS));
@@ -90,11 +70,7 @@ public final class ListenKeys
         return bytes;
     }
 
-    /**
-     * End the listen key of an API key, if it has one.
-     *
-     * @param owner of the listen key.
-     */
+    /** Closes an API key's listen key, if it has one. */
     public synchronized void close(final ApiKey owner)
     {
         if (names.containsKey(owner))
@@ -103,11 +79,6 @@ public final class ListenKeys
         }
     }
 
-    /**
-     * End a listen key.
-     *
-     * @param name of it.
-     */
     public synchronized void close(final String name)
     {
         final ListenKey known = byName.remove(name);
@@ -118,12 +89,7 @@ public final class ListenKeys
         }
     }
 
-    /**
-     * Whose key it is.
-     *
-     * @param name of the key.
-     * @return the account; {@link ApiKey#NO_ACCOUNT} when there is no such key or it is no longer good.
-     */
+    /** Returns a listen key's account; {@link ApiKey#NO_ACCOUNT} if the listen key is unknown or expired. */
     public long accountOf(final String name)
     {
         final ListenKey known = byName.get(name);

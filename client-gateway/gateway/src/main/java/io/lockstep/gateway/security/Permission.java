@@ -1,13 +1,13 @@
 package io.lockstep.gateway.security;
 
-/** What an API key may do. */
+/** An operation class that an API key can be granted. */
 public enum Permission
 {
     /** Read the key's own account. */
     READ,
     /** Place and cancel orders of the key's own account. */
     TRADE,
-    /** Move money in and out of any account. */
+    /** Deposit to and withdraw from any account. */
     CASHIER,
     /** Create reference data, accounts and keys. */
     ADMIN

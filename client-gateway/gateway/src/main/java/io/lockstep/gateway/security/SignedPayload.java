@@ -31,14 +31,10 @@ public record SignedPayload(byte[] query, byte[] body, String signature, boolean
     }
 
     /**
-     * Take a signature of either scheme out of an HTTP request.
+     * Splits an HTTP request into its signature, of either scheme, and the signed bytes. All arguments are as received,
+     * without decoding.
      *
-     * @param method   as received.
-     * @param path     as received.
-     * @param rawQuery what follows the question mark, as received; may be empty.
-     * @param rawBody  as received; may be empty.
-     * @param isForm   whether the body is a form, which can hold a signature; a JSON body is signed as it is.
-     * @return the payload.
+     * @param isForm whether the body is a form, which may contain the signature; a JSON body is signed unchanged.
      */
     public static SignedPayload of(
         final String method, final String path, final String rawQuery, final byte[] rawBody, final boolean isForm)
@@ -59,11 +55,7 @@ public record SignedPayload(byte[] query, byte[] body, String signature, boolean
         return new SignedPayload(latin(ROUTE_TAG + method + '\n' + path + '\n' + query + '\n'), body, route, true);
     }
 
-    /**
-     * The query and the body as the signature covers them.
-     *
-     * @return a new array.
-     */
+    /** Returns the signed query and body as one new array. */
     public byte[] joined()
     {
         final byte[] bytes = Arrays.copyOf(query, query.length + body.length);
@@ -72,10 +64,8 @@ public record SignedPayload(byte[] query, byte[] body, String signature, boolean
     }
 
     /**
-     * Raw parameters without the signature among them.
-     *
-     * @param raw percent-encoded parameters.
-     * @return the same, byte for byte, but for the signature and the separator that went with it.
+     * Removes the signature parameter and its separator from percent-encoded parameters, leaving all other bytes
+     * unchanged.
      */
     public static String withoutSignature(final String raw)
     {

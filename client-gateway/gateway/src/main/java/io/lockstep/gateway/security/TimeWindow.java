@@ -7,20 +7,17 @@ import io.lockstep.gateway.json.Decimals;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time in which a signed request is good: {@code timestamp < server + 1000 ms} and
- * {@code server - timestamp <= recvWindow}. Timestamps are milliseconds or microseconds since the epoch, told apart by
- * their size. Stateless.
+ * Validates the timestamp of a signed request: {@code timestamp < server + 1000 ms} and {@code server - timestamp <=
+ * recvWindow}. A timestamp is in epoch milliseconds or microseconds, distinguished by magnitude. Stateless.
  */
 public final class TimeWindow
 {
-    /** When the client names none, milliseconds. */
     public static final long DEFAULT_RECV_WINDOW_MS = 5_000;
-    /** The most that a client may name, milliseconds. */
     public static final long MAX_RECV_WINDOW_MS = 60_000;
 
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long MAX_AHEAD_US = 1_000 * MICROS_PER_MILLI;
-    /** A number of milliseconds this large is the year 5138; a number of microseconds this small is 1973. */
+    /** As milliseconds this is the year 5138, as microseconds 1973, so real timestamps are unambiguous. */
     private static final long MICROSECOND_TIMESTAMPS_FROM = 100_000_000_000_000L;
     private static final int RECV_WINDOW_SCALE = 3;
 
@@ -28,24 +25,18 @@ public final class TimeWindow
     {
     }
 
-    /**
-     * The unit of a time that a client sent, told by its size.
-     *
-     * @param time since the epoch, not negative.
-     * @return milliseconds or microseconds.
-     */
+    /** Infers from its magnitude whether a non-negative epoch time is in milliseconds or microseconds. */
     public static TimeUnit unitOf(final long time)
     {
         return time >= MICROSECOND_TIMESTAMPS_FROM ? TimeUnit.MICROSECONDS : TimeUnit.MILLISECONDS;
     }
 
     /**
-     * Check a request's time.
+     * Throws unless a request is within its receive window.
      *
-     * @param timestamp  as sent; null when it was not.
-     * @param recvWindow as sent, milliseconds with up to three decimals; null when it was not.
-     * @param nowUs      server time, microseconds since the epoch.
-     * @return the last microsecond since the epoch at which the request is still good.
+     * @param timestamp the parameter as sent, or null.
+     * @param recvWindow the parameter as sent, in milliseconds with up to three decimals, or null.
+     * @return the last epoch microsecond at which the request is valid.
      */
     public static long check(final String timestamp, final String recvWindow, final long nowUs)
     {
@@ -92,13 +83,7 @@ public final class TimeWindow
         return timestampUs + windowUs;
     }
 
-    /**
-     * Say that a request waited in the gateway until its window had closed.
-     *
-     * @param expiresAtUs end of the window, microseconds since the epoch.
-     * @param nowUs       server time, microseconds since the epoch.
-     * @return both times and the difference.
-     */
+    /** The error detail for a request whose receive window expired while it was queued in the gateway. */
     public static String expired(final long expiresAtUs, final long nowUs)
     {
         return "timestamp: with recvWindow it was good until " + millis(expiresAtUs) + "; the server's time " +
@@ -112,7 +97,7 @@ public final class TimeWindow
             " ms ahead");
     }
 
-    /** Milliseconds, with decimals only where there are some. */
+    /** Formats microseconds as milliseconds, with decimals only if needed. */
     private static String millis(final long micros)
     {
         return 0 == micros % MICROS_PER_MILLI ?

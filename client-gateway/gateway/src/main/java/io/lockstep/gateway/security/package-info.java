@@ -1,4 +1,2 @@
-/**
- * Who may do what: API keys, signatures, time windows.
- */
+/** Authentication and authorization of API clients: API keys, signatures, receive windows and listen keys. */
 package io.lockstep.gateway.security;

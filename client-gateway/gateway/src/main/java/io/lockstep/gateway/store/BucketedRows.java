@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Rows of one market or account in a table whose partitions are buckets of 100,000 ids. Another table tells which of
- * them have rows. Used for one look-up.
+ * Iterates over the rows of one market or account in a table that is partitioned into buckets of 100,000 ids. The table
+ * {@code filled_buckets} lists the non-empty buckets. Single use.
  */
 final class BucketedRows implements Iterator<Row>
 {
@@ -26,12 +26,11 @@ final class BucketedRows implements Iterator<Row>
     private Iterator<Row> rows = Collections.emptyIterator();
 
     /**
-     * What is read.
+     * The table to scan.
      *
-     * @param name        of the table.
-     * @param ownerColumn first of its key.
-     * @param idColumn    last of its key.
-     * @param columns     wanted.
+     * @param ownerColumn the first column of the primary key.
+     * @param idColumn the last column of the primary key.
+     * @param columns the columns to select.
      */
     record Table(String name, String ownerColumn, String idColumn, String columns)
     {

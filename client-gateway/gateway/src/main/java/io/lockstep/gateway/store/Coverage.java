@@ -6,21 +6,14 @@ import io.lockstep.gateway.ApiErrors;
 import java.time.Instant;
 
 /**
- * Which events the tables of public trades, deposits, withdrawals and client order ids hold. A store that an earlier
- * release has filled lacks those from before its upgrade. Immutable.
+ * The first event covered by the tables of public trades, deposits, withdrawals and client order ids. A store that an
+ * earlier release filled has no rows in them from before its upgrade.
  *
- * @param sinceSeq first event.
- * @param since    when it happened.
+ * @param since the time of the event {@code sinceSeq}.
  */
 record Coverage(long sinceSeq, Instant since)
 {
-    /**
-     * Read it.
-     *
-     * @param store    to ask.
-     * @param eventSeq that they must hold.
-     * @return from when on they are whole.
-     */
+    /** Reads the coverage. Throws a retryable error if the tables have not reached {@code eventSeq}. */
     static Coverage require(final StoreSession store, final long eventSeq)
     {
         final Row row =
@@ -30,11 +23,11 @@ record Coverage(long sinceSeq, Instant since)
             throw ApiErrors.busy("the store has this history up to event " + (null == row ? 0 : row.getLong(2)) +
                 ", this needs it up to " + eventSeq);
         }
-        // Nothing has been written since the upgrade when there is no time.
+        // A null time means that no row has been written since the upgrade.
         return new Coverage(row.getLong(0), row.isNull(1) ? Instant.now() : row.getInstant(1));
     }
 
-    /** The tables of orders and fills are whole unless the bridge omits them, or once did. */
+    /** Throws if the order and fill tables are incomplete, because the bridge is or was configured to omit them. */
     static void requireOrders(final StoreSession store, final long progressEventSeq)
     {
         final Row row = store.select("since_seq, event_seq FROM KS.history_progress WHERE id = ?", "orders").one();
@@ -50,7 +43,7 @@ record Coverage(long sinceSeq, Instant since)
         return sinceSeq <= 1;
     }
 
-    /** The page would lack what is older. */
+    /** The error for a query that reaches back before the covered range. */
     RuntimeException tooFarBack(final String what)
     {
         return ApiErrors.tooFarBack("the store has " + what + " from " + since +

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
 
-/** Looks up order lists of an account that have ended, in the order in which they came. Used for one look-up. */
+/** Reads an account's closed order lists from the store, in the order of their creation. Single use. */
 final class EndedLists
 {
     private static final int LISTS_AT_ONCE = 100;
@@ -36,7 +36,7 @@ final class EndedLists
         this.dropped = dropped;
     }
 
-    /** Those with this client's id; with any when it is null. */
+    /** Finds the lists that match the query and, unless it is null, the client list id. */
     List<OrderListView> find(final HistoryQuery query, final String clientListId, final Patience patience)
     {
         final Timeline timeline = new Timeline(store, accountId, query.isOldestFirst());
@@ -52,7 +52,9 @@ final class EndedLists
         return found.subList(0, Math.min(query.limit(), found.size()));
     }
 
-    /** Those of some lists that are wanted, in the order of their ids here. An id may be that of no list. */
+    /**
+     * Reads the matching closed lists among the candidate ids, in the order given. Ids that are not lists are skipped.
+     */
     List<OrderListView> read(final Collection<Long> listIds, final HistoryQuery query, final String clientListId)
     {
         final Map<Long, Row> lists = new HashMap<>();
@@ -95,8 +97,8 @@ final class EndedLists
     }
 
     /**
-     * Finds where lists may begin. Only the orders of a list come at once and with ids that follow each other, so most
-     * orders need no look-up.
+     * Finds candidate list ids in the order history. The orders of a list have the same time and consecutive ids, which
+     * rules out most orders without a query.
      */
     private static final class Beginnings
     {
@@ -114,7 +116,7 @@ final class EndedLists
             return history.hasNext();
         }
 
-        /** Ids of orders that may be the first of a list, from the next events; there may be none. */
+        /** Scans the next batch of events and returns the candidate list ids, possibly none. */
         private List<Long> next()
         {
             final List<Long> firstIds = new ArrayList<>();

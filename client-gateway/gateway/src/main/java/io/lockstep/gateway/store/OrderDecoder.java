@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Turns rows of the table orders into the orders that the read model had, with their lists and trailing stops. A row,
- * or the whole table, may lack columns that an earlier release did not write. Used for one batch of rows.
+ * Decodes a batch of rows of the table {@code orders}, joined with their order lists and trailing stops. A row, or the
+ * whole table, may lack columns that an earlier release did not write.
  */
 final class OrderDecoder
 {
@@ -92,7 +92,7 @@ final class OrderDecoder
         {
             return timeNs(row, "triggered_at");
         }
-        // An order has no hold while it is pending.
+        // A pending order of a list has no hold yet.
         return row.isNull("hold_asset_id") ? OrderState.NONE : timeNs(row, "created_at");
     }
 

@@ -10,14 +10,17 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The rows of a query, fetched page by page as they are read. ScyllaDB may send an empty page that has a successor,
- * and the driver's synchronous result set takes that for the end. Single-threaded.
+ * Iterates over the rows of a query, fetching pages on demand. ScyllaDB may send an empty page before the last one,
+ * which the driver's synchronous result set mistakes for the end. Not thread-safe.
  */
 final class PagedRows implements Iterator<Row>
 {
     private AsyncResultSet page;
 
-    /** Throws the driver's exception when the first page fails. Later failures become the client's error. */
+    /**
+     * Throws the driver's exception if the first page fails, so that the caller can reconnect. Later failures become
+     * API errors.
+     */
     PagedRows(final CompletionStage<AsyncResultSet> firstPage)
     {
         fetch(firstPage);

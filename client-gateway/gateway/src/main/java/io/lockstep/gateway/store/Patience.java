@@ -5,7 +5,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.concurrent.TimeUnit;
 
-/** Ends a look-up that takes too long. Used for one look-up. */
+/** The timeout of one history query, which may span many CQL requests. */
 final class Patience
 {
     private static final long SECONDS = 10;

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The connection to the store. It is opened on first use, because a gateway works without a store, and replaced when no
- * known node is left. Any thread.
+ * The gateway's CQL session. It connects on first use, because a gateway works without a store, and reconnects when no
+ * known node is reachable. Thread-safe.
  */
 final class StoreSession implements AutoCloseable
 {
@@ -34,7 +34,7 @@ final class StoreSession implements AutoCloseable
     private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
     private static final String SPECULATIVE_POLICY = "ConstantSpeculativeExecutionPolicy";
     private static final int PAGE_ROWS = 1_000;
-    /** ScyllaDB refuses a query that names more partitions, unless it is configured otherwise. */
+    /** By default, ScyllaDB rejects a query that names more partitions than this. */
     private static final int KEYS_AT_ONCE = 100;
 
     private final Supplier<List<InetSocketAddress>> contacts;
@@ -57,22 +57,22 @@ final class StoreSession implements AutoCloseable
         this.keyspace = keyspace;
     }
 
-    /** With a connection that is there. */
+    /** Wraps a session that is already connected. */
     StoreSession(final CqlSession session, final String keyspace)
     {
         this(List::of, null, keyspace, null);
         this.session = session;
     }
 
-    /** Whether it has been connected, or could be now. */
+    /** Whether a session exists; tries to connect if there is none. */
     synchronized boolean isThere()
     {
         return !isClosed && (null != session || connect());
     }
 
     /**
-     * The driver retries only the addresses that it knows, and all of them may have changed. The old session stays
-     * until a new one is open, so that an outage keeps being reported as one.
+     * Reconnects with freshly resolved contact points: the driver retries only the addresses that it knows, and all may
+     * have changed. The old session stays until a new one is open, so that an outage is still reported as an outage.
      */
     private synchronized boolean replace(final CqlSession failed)
     {
@@ -109,7 +109,7 @@ final class StoreSession implements AutoCloseable
                     .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
                     .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, TIMEOUT)
                     .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, TIMEOUT)
-                    // A paused or vanished node leaves its connections open.
+                    // Heartbeats detect a paused or vanished node, whose connections stay open.
                     .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, TIMEOUT)
                     .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
                     .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
@@ -128,7 +128,7 @@ final class StoreSession implements AutoCloseable
             }
             if (access.isEncrypted())
             {
-                // Hosts are known by the name or address that was configured, not by what DNS calls an address.
+                // Verify certificates against the configured host name or address, not against reverse DNS.
                 builder.withSslEngineFactory(
                     new ProgrammaticSslEngineFactory(access.sslContext(), null, true, false));
             }
@@ -142,7 +142,7 @@ final class StoreSession implements AutoCloseable
         }
     }
 
-    /** A select without "SELECT"; of its table the keyspace stands as "KS.". */
+    /** Runs a query given without the leading "SELECT". "KS." in it is replaced by the keyspace. */
     PagedRows select(final String query, final Object... values)
     {
         final SimpleStatement statement =
@@ -169,7 +169,7 @@ final class StoreSession implements AutoCloseable
         }
     }
 
-    /** Rows of any number of partitions. The query ends with an IN that takes their keys. */
+    /** Runs a query that ends in {@code IN ?} for any number of partition keys, in batches. */
     List<Row> selectAll(final String query, final Collection<Long> keys)
     {
         final List<Long> all = List.copyOf(keys);
@@ -182,7 +182,7 @@ final class StoreSession implements AutoCloseable
         return rows;
     }
 
-    /** What a client is told when the store fails; the log has the rest. */
+    /** Logs a store failure and returns the API error for the client, which omits the details. */
     static RuntimeException failure(final DriverException ex)
     {
         LOGGER.warn("the store does not answer: {}", ex.getMessage());

@@ -22,20 +22,17 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The history that the settlement bridge has written. Any thread. */
+/** Serves evicted history from the CQL tables that the settlement bridge writes. Thread-safe. */
 public final class StoredHistory implements OlderHistory, AutoCloseable
 {
     private final StoreSession store;
     private final NanoClock clock;
 
     /**
-     * A history that connects when it is first asked.
+     * Connects on first use, and resolves the contact points again for each connection.
      *
-     * @param contacts   nodes of the store to ask for all others; their names are looked up for each connection.
-     * @param datacenter of the store that the gateway is in.
-     * @param keyspace   that the bridge writes to.
-     * @param access     password and TLS, or none.
-     * @param clock      for how long a look-up may take.
+     * @param datacenter the store's datacenter that is local to the gateway.
+     * @param clock for query timeouts.
      */
     public StoredHistory(
         final Collection<InetSocketAddress> contacts,
@@ -48,15 +45,7 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
             .flatMap((contact) -> contact.resolve().stream()).toList(), datacenter, keyspace, access, clock);
     }
 
-    /**
-     * A history with a name resolver of the caller's.
-     *
-     * @param contacts   gives the present addresses of some nodes.
-     * @param datacenter of the store that the gateway is in.
-     * @param keyspace   that the bridge writes to.
-     * @param access     password and TLS, or none.
-     * @param clock      for how long a look-up may take.
-     */
+    /** Connects on first use. {@code contacts} supplies the current addresses of the contact points. */
     public StoredHistory(
         final Supplier<List<InetSocketAddress>> contacts,
         final String datacenter,
@@ -154,7 +143,7 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
         return found.isEmpty() ? null : found.get(0);
     }
 
-    /** A bridge that is behind has written a part of it: a list made from that would lack entries. */
+    /** Throws unless the bridge has written all events up to {@code dropped}; otherwise a page could lack entries. */
     private void requireAll(final Dropped dropped)
     {
         final Row progress =

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Tells which lists some orders are of. The orders of a list have the ids from its own id on. Immutable.
+ * Maps a batch of stored orders to their order lists. A list's orders have consecutive ids, starting at the list id.
+ * Immutable.
  */
 final class StoredLists
 {
-    /** An OTOCO list has that many. */
+    /** The size of the largest list type, OTOCO. */
     private static final int MAX_ORDERS = 3;
 
     private final Map<Long, Row> lists = new HashMap<>();
@@ -30,14 +31,14 @@ final class StoredLists
             listIds).forEach((list) -> lists.put(list.getLong("order_list_id"), list));
     }
 
-    /** Id of the list that an order is of, or NO_LIST. */
+    /** The id of an order's list, or NO_LIST. */
     long idOf(final long orderId)
     {
         final Row list = listOf(orderId);
         return null == list ? OrderState.NO_LIST : list.getLong("order_list_id");
     }
 
-    /** Since when an order waited for the first of its list; NONE when it never did. It is accepted later than that. */
+    /** The time at which an order became pending on its list's working order; NONE if it was never pending. */
     long pendingSinceNs(final long orderId)
     {
         final Row list = listOf(orderId);

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Looks up the public trades of one market. Trade ids are numbered over all markets without a gap and in the order of
- * time. Used for one look-up.
+ * Reads one market's public trades from the store. Trade ids are gapless across all markets and increase with time.
+ * Single use.
  */
 final class StoredMarketTrades
 {
@@ -29,7 +29,7 @@ final class StoredMarketTrades
     private final HistoryQuery query;
     private final long firstId;
     private final long lastId;
-    /** Those between the first id and this one may be missing. */
+    /** Trades before this id predate the table's coverage, and may be missing. */
     private final long firstCoveredId;
 
     StoredMarketTrades(
@@ -53,7 +53,7 @@ final class StoredMarketTrades
         }
     }
 
-    /** A trade, and the order whose arrival made it. */
+    /** A trade with the id of its taker order. */
     private record TakerTrade(TradeView trade, long takerOrderId)
     {
         static TakerTrade of(final Row row)
@@ -79,7 +79,7 @@ final class StoredMarketTrades
         return new BucketedRows(store, TABLE, query.instrumentId(), first, last, query.isOldestFirst());
     }
 
-    /** In the order of the query. */
+    /** Returns the trades in the query's direction. */
     List<TradeView> trades()
     {
         final List<TradeView> found = new ArrayList<>();
@@ -97,11 +97,13 @@ final class StoredMarketTrades
         return found;
     }
 
-    /** In the order of the query. What began before the first id is left out. */
+    /**
+     * Returns the aggregate trades in the query's direction. An aggregate that starts before the first id is omitted.
+     */
     List<AggregateTrade> aggregates()
     {
         final List<AggregateTrade> found = new ArrayList<>();
-        // The trade before the first tells whether that one continues an aggregate.
+        // Read one trade earlier, to detect whether the first trade continues an aggregate.
         final long beginId = Math.max(firstId, firstCoveredId);
         final Iterator<Row> rows = rows(beginId - 1, lastId);
         final List<TakerTrade> group = new ArrayList<>();
@@ -137,7 +139,7 @@ final class StoredMarketTrades
         }
     }
 
-    /** The search by time knows milliseconds only. */
+    /** Filters by exact time, since the id range was found at millisecond resolution. */
     private boolean isWithinTimes(final TradeView trade)
     {
         return trade.timeNs() >= query.startNs() && trade.timeNs() <= query.endNs();

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Looks up deposits and withdrawals of an account, the newest first. Stateless. */
+/** Reads an account's deposits and withdrawals from the store, newest first. Stateless. */
 final class StoredMovements
 {
     private static final BucketedRows.Table TABLE = new BucketedRows.Table(
@@ -80,7 +80,10 @@ final class StoredMovements
         return found;
     }
 
-    /** By the transfer's id and the event. An id may be used again after a week. */
+    /**
+     * Reads the settlements and releases of withdrawals, keyed by transfer id and then by event sequence, since an id
+     * may be reused after a week.
+     */
     private Map<String, TreeMap<Long, Row>> ends(final long accountId, final List<Row> withdrawals)
     {
         final Map<String, TreeMap<Long, Row>> ends = new HashMap<>();

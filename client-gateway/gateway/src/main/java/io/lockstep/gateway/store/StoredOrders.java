@@ -15,16 +15,13 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Looks up orders of an account that have ended: by id in the order in which they came, by time in the order of their
- * last changes. Stateless.
- */
+/** Reads an account's closed orders from the store, sorted by id or by the time of their last change. Stateless. */
 final class StoredOrders
 {
     private static final int ORDERS_AT_ONCE = 100;
     private static final String ACCEPTED = "ACCEPTED";
     private static final String PENDING = "PENDING";
-    /** The write time of a column that every row has is the event's time in microseconds. */
+    /** WRITETIME of a column that every row has gives the event time in microseconds. */
     private static final String HISTORY_COLUMNS = "account_seq, order_id, event_seq, created_at, " +
         "WRITETIME(event_type), instrument_id, event_type FROM KS.order_history";
     private static final String FILL_COLUMNS =
@@ -32,7 +29,7 @@ final class StoredOrders
 
     private final StoreSession store;
 
-    /** An event of an order. Its type is null where any will do. */
+    /** An event in an order's history. {@code eventType} is null if the query does not need it. */
     private record Change(long accountSeq, long orderId, long eventSeq, long timeNs, String eventType)
     {
     }
@@ -69,7 +66,7 @@ final class StoredOrders
         return found;
     }
 
-    /** Those of some orders that had closed by an event, by id. */
+    /** Returns those of the given orders that had closed by {@code lastEventSeq}, keyed by id. */
     Map<Long, OrderState> ended(final Collection<Long> orderIds, final long lastEventSeq)
     {
         final List<Row> rows = store.selectAll("* FROM KS.orders WHERE order_id IN ?", orderIds);
@@ -85,7 +82,7 @@ final class StoredOrders
         return ended;
     }
 
-    /** The newest order that has this client order id in a market; null when there was none. */
+    /** Returns the latest order with this client order id in a market, or null. */
     OrderState named(
         final long accountId,
         final int instrumentId,
@@ -106,7 +103,7 @@ final class StoredOrders
         return OrderDecoder.isExpired(order) ? null : new OrderDecoder(store, List.of(order)).decode(order);
     }
 
-    /** Orders that an earlier release has written can only be looked through. */
+    /** Scans the order history, since an earlier release did not index orders by client order id. */
     private Row earlier(
         final long accountId,
         final int instrumentId,
@@ -123,7 +120,7 @@ final class StoredOrders
         return rows.hasNext() ? rows.next() : null;
     }
 
-    /** Some changes, and all others of the last one's time: of those that happened at once the lower id comes first. */
+    /** Takes the next batch. A query by time never splits changes with equal times, and sorts those by order id. */
     private static List<Change> next(final PeekableChanges changes, final HistoryQuery query)
     {
         final List<Change> some = new ArrayList<>();
@@ -151,7 +148,7 @@ final class StoredOrders
             (row) -> isBeginning(row.getString("event_type")) && Timeline.isInMarket(row, query), patience), true);
     }
 
-    /** When the first order was made that is asked for. */
+    /** The creation time of the order {@code fromId}, as a lower bound for the scan; 0 if unknown. */
     long beginNs(final HistoryQuery query)
     {
         final Row order = query.fromId() <= 0 ? null :
@@ -195,7 +192,7 @@ final class StoredOrders
         };
     }
 
-    /** Lets one look at the next change without taking it. */
+    /** An iterator with one element of lookahead. */
     private static final class PeekableChanges
     {
         private final Iterator<Change> changes;
@@ -225,7 +222,7 @@ final class StoredOrders
         }
     }
 
-    /** Two lists of changes as one, by their numbers. */
+    /** Merges two iterators that are sorted by account sequence. */
     private static final class Merged implements Iterator<Change>
     {
         private final Iterator<Change> left;
@@ -265,7 +262,10 @@ final class StoredOrders
         }
     }
 
-    /** Null when the order is not wanted, or not here: by time only its last change counts. */
+    /**
+     * Returns null if the order does not match, or this change is not its sort position: by time, that is its last
+     * change.
+     */
     private static OrderState read(
         final Change change, final Row row, final OrderDecoder decoder, final HistoryQuery query, final Dropped dropped)
     {
@@ -275,7 +275,7 @@ final class StoredOrders
         {
             return null;
         }
-        // A row of an earlier release has milliseconds only, and the change has microseconds.
+        // An order row from an earlier release has only milliseconds; the change has microseconds.
         final long updateTimeNs =
             Math.max(OrderDecoder.timeNs(row, "updated_at"), query.isByTime() ? change.timeNs() : 0);
         if (!OrderDecoder.isClosed(row) || updateTimeNs < query.startNs() || updateTimeNs > query.endNs())
@@ -285,7 +285,7 @@ final class StoredOrders
         return decoder.decode(row, updateTimeNs);
     }
 
-    /** Whether an event of the order's history is the first: one that was pending is accepted later. */
+    /** Whether an event type can start an order's history. A pending order has both types: PENDING, then ACCEPTED. */
     static boolean isBeginning(final String eventType)
     {
         return ACCEPTED.equals(eventType) || PENDING.equals(eventType);

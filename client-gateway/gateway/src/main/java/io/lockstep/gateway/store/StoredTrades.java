@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Looks up fills of an account. Stateless. */
+/** Reads an account's fills from the store. Stateless. */
 final class StoredTrades
 {
     private static final String COLUMNS =

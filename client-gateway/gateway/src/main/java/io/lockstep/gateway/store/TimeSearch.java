@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds events by their time. They are numbered from 1 without a gap, in the order of time, and stored in buckets. Each
- * question to the store takes as long as the next, so one asks for many events. The oldest may have expired.
+ * Searches stored events for the sequence number at a given time. Events are numbered from 1 without gaps, in time
+ * order, and stored in buckets; the oldest may have expired. Each round trip probes many numbers, since that costs
+ * about as much as probing one.
  */
 final class TimeSearch
 {
@@ -16,23 +17,18 @@ final class TimeSearch
     private final long newest;
     private final Times times;
 
-    /** Tells when events happened. */
     interface Times
     {
         /**
-         * Look up some events.
-         *
-         * @param bucket  that all of them are in.
-         * @param numbers of the events.
-         * @return milliseconds since the epoch, by number; without those that have not happened or are gone.
+         * Returns the epoch milliseconds of events in one bucket, keyed by number. Future and expired events are
+         * absent.
          */
         Map<Long, Long> of(long bucket, List<Long> numbers);
     }
 
     /**
-     * @param bucketSize events in a bucket.
-     * @param newest     an event that is there: what is missing before it has expired. 0 when none has.
-     * @param times      of events.
+     * {@code newest} is the number of a stored event, so that absent events before it count as expired; 0 if none has
+     * expired.
      */
     TimeSearch(final long bucketSize, final long newest, final Times times)
     {
@@ -41,7 +37,7 @@ final class TimeSearch
         this.times = times;
     }
 
-    /** The number of the first event at a time or later; when there is none, of the next event that will happen. */
+    /** The number of the first event at or after a time. If there is none, the number that the next event will get. */
     long firstAt(final long timeMs)
     {
         if (timeMs <= 0)
@@ -49,7 +45,7 @@ final class TimeSearch
             return 1;
         }
         final long bucket = bucketOf(timeMs);
-        // All up to low are before the time, high is not.
+        // Invariant: events up to low are before the time, and high is not.
         long low = bucket * bucketSize;
         long high = low + bucketSize;
         while (high - low > 1)

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The events of one account. They are numbered from 1 without a gap and in the order of time; fills are in one table,
- * all others in another, and 100,000 numbers share a partition. Used for one look-up.
+ * Scans one account's stored events by time. They are numbered from 1 without gaps, in time order. Fills are in one
+ * table and all other events in another, with 100,000 numbers per partition. Single use.
  */
 final class Timeline
 {
@@ -35,7 +35,7 @@ final class Timeline
         this.isAscending = isAscending;
     }
 
-    /** Look at this span of time only. Both ends belong to it, and the whole millisecond that they are in. */
+    /** Restricts the scan to an inclusive time range, widened to whole milliseconds. */
     void within(final long startNs, final long endNs)
     {
         final boolean isWhole = !times(0, List.of(1L)).isEmpty();
@@ -44,7 +44,7 @@ final class Timeline
         last = search.firstAt(TimeUnit.NANOSECONDS.toMillis(endNs) + 1) - 1;
     }
 
-    /** The last event that is there, or 0. */
+    /** The number of the account's last stored event, or 0. */
     private long newest()
     {
         final Row last = store.select(
@@ -74,25 +74,23 @@ final class Timeline
     }
 
     /**
-     * Rows of one of the two tables. The filter runs here: with ALLOW FILTERING one request to the store could scan a
-     * whole partition, and the look-up's timeout could not end it.
+     * Scans one of the two tables. The filter runs in the gateway: with ALLOW FILTERING, one request could scan a whole
+     * partition, and the query's timeout could not stop it.
      *
-     * @param columns  and the table.
-     * @param filter   of the wanted rows.
-     * @param patience checked for each row that is scanned.
+     * @param columns the select list and the FROM clause.
      */
     Iterator<Row> rows(final String columns, final Predicate<Row> filter, final Patience patience)
     {
         return new Rows(columns, filter, patience);
     }
 
-    /** Whether a row with the column instrument_id is of the query's market. */
+    /** Whether a row's instrument_id matches the query. */
     static boolean isInMarket(final Row row, final HistoryQuery query)
     {
         return HistoryQuery.EVERYWHERE == query.instrumentId() || query.instrumentId() == row.getInt("instrument_id");
     }
 
-    /** Reads partition after partition. */
+    /** Iterates over consecutive partitions. */
     private final class Rows implements Iterator<Row>
     {
         private final String query;
@@ -147,7 +145,7 @@ final class Timeline
         }
     }
 
-    /** A time is stored in milliseconds; the store's own time stamp of the row has the microseconds too. */
+    /** Refines a stored millisecond time with the row's CQL write time, which has microseconds. */
     static long timeNs(final Instant time, final long writeTimeUs)
     {
         final long timeMs = time.toEpochMilli();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Finds ids by time. The trades of all markets are numbered without a gap, in the order of time. Stateless. */
+/** Finds stored trade ids by time. Trade ids are gapless across all markets and increase with time. Stateless. */
 final class TradeTimes
 {
     private static final long IDS_PER_SEARCH = 100_000;
@@ -15,10 +15,7 @@ final class TradeTimes
     private final StoreSession store;
     private final TimeSearch search;
 
-    /**
-     * @param store  to ask.
-     * @param newest trade that is there and wanted: no later one is looked for. 0 when that is not known.
-     */
+    /** {@code newest} is the id of the last stored trade that the query needs; 0 if unknown. */
     TradeTimes(final StoreSession store, final long newest)
     {
         this.store = store;
@@ -33,19 +30,19 @@ final class TradeTimes
         return times;
     }
 
-    /** The first trade in a millisecond or later; when there is none, the next that will be made. */
+    /** The id of the first trade at or after a time. If there is none, the id that the next trade will get. */
     long firstAt(final long timeMs)
     {
         return search.firstAt(timeMs);
     }
 
-    /** The last trade in a millisecond or earlier. */
+    /** The id of the last trade in or before the millisecond that contains a time. */
     long lastAt(final long timeNs)
     {
         return Long.MAX_VALUE == timeNs ? Long.MAX_VALUE : firstAt(TimeUnit.NANOSECONDS.toMillis(timeNs) + 1) - 1;
     }
 
-    /** The event of a trade; the largest number when there is no such trade. */
+    /** The event sequence of a trade; {@code Long.MAX_VALUE} if the trade is not stored. */
     long eventSeqOf(final long tradeId)
     {
         final Row row = store.select("output_sequence FROM KS.settled_trades WHERE trade_id = ?", tradeId).one();

@@ -1,4 +1,2 @@
-/**
- * What the settlement bridge has written to its CQL store, as far as the gateway's clients may look it up.
- */
+/** Queries the settlement bridge's CQL store for history that the read model has evicted. */
 package io.lockstep.gateway.store;

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Publishes the changes of orders and balances to their owners. For each command the orders come first, then the lists,
- * then the balances. Only the read model's thread touches it.
+ * Publishes the user data streams: each account's order, order list and balance changes, in that order for each
+ * command. Confined to the read model's thread.
  */
 final class AccountStreams
 {
@@ -31,15 +31,15 @@ final class AccountStreams
     private final List<ListStatus> lists = new ArrayList<>();
     private final List<Movement> movements = new ArrayList<>();
     private final Map<Long, Set<Integer>> changedAssets = new TreeMap<>();
-    /** Orders by quote quantity are takers, so only one trades at a time. */
+    /** The latest fill of an order by quote quantity. Such orders are always takers, so only one trades at a time. */
     private ExecutionReport lastQuoteFill;
 
-    /** Money that came or went outside of orders. */
+    /** A balance change that no order caused, such as a deposit. */
     private record Movement(long accountId, int assetId, long amount)
     {
     }
 
-    /** A list that has begun, or ended. */
+    /** An order list that has started or finished. */
     private record ListStatus(OrderListView list, boolean isDone)
     {
     }
@@ -111,7 +111,7 @@ final class AccountStreams
         final ReferenceData data = model.referenceData();
         stopReports.forEach(ExecutionReport::onCommandEnd);
         lists.forEach((status) -> publish(status, data));
-        // Clients add a movement to what they know; the balance that follows it is right in any case.
+        // Deltas go first: clients add them to their balance, and the absolute balance that follows overrides the sum.
         movements.forEach((movement) -> publish(movement, data));
         changedAssets.forEach((accountId, assetIds) -> publish(model.account(accountId), assetIds, data));
         clear();

@@ -5,14 +5,7 @@ import io.lockstep.sbe.common.Side;
 
 import java.math.BigInteger;
 
-/**
- * The best level of each side. Immutable.
- *
- * @param bidPrice    mantissa of the instrument; 0 when there is no bid.
- * @param bidQuantity mantissa of the instrument.
- * @param askPrice    mantissa of the instrument; 0 when there is no ask.
- * @param askQuantity mantissa of the instrument.
- */
+/** The best bid and ask, as mantissas at the instrument's scales. An empty side has price 0. */
 record BestPrices(long bidPrice, BigInteger bidQuantity, long askPrice, BigInteger askQuantity)
 {
     static BestPrices of(final BookView book)

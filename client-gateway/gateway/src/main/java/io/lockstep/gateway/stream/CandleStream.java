@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Candles of one market and one interval: the open one while it changes, and each once it is complete. One thread. */
+/**
+ * The kline stream of one market and interval. It publishes the open candle when it changes, and each candle once more
+ * when it closes. Not thread-safe.
+ */
 final class CandleStream
 {
     private static final int MAX_COMPLETE = 1_000;
@@ -24,7 +27,7 @@ final class CandleStream
     private final List<Topic> topics;
     private Candle last;
 
-    /** Candles that begin as in a time zone, so many milliseconds ahead of UTC. */
+    /** {@code offsetMs} is the UTC offset of the time zone to which the candles are aligned. */
     CandleStream(
         final Instrument instrument,
         final BookView book,
@@ -40,11 +43,7 @@ final class CandleStream
     }
 
     /**
-     * A second has passed.
-     *
-     * @param completeMs before which no more trades will be, milliseconds since the epoch.
-     * @param nowNs      nanoseconds since the epoch.
-     * @param outbox     for the candles.
+     * Called once a second. {@code completeMs} is a watermark: no more trades will arrive with an earlier epoch time.
      */
     void onSecond(final long completeMs, final long nowNs, final Outbox outbox)
     {
@@ -60,7 +59,7 @@ final class CandleStream
             book.candles().oldest(interval, offsetMs, last.openTimeMs(), beginMs - 1, MAX_COMPLETE).candles()
                 .forEach((candle) -> publish(candle, true, nowNs, outbox));
         }
-        // There is none before the first trade of a market.
+        // There is no open candle before a market's first trade.
         for (final Candle open : book.candles().newest(interval, offsetMs, beginMs, 1).candles())
         {
             if (isNew || !open.equals(last))

@@ -11,15 +11,17 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The messages that commands cause for account and trade streams, in order for each stream. They are encoded when their
- * command is complete. One command can cause a million, so all but its first go to a backlog of their stream. Each duty
- * cycle encodes a bounded part of the backlogs, round-robin, and no faster than a stream's fastest reader reads. Not
- * thread-safe.
+ * Queues the messages of account and trade streams, in order per stream, and encodes them when their command is
+ * complete. One command can cause a million messages, so all but its first batch go to a backlog per stream. Each duty
+ * cycle encodes a bounded part of the backlogs, round-robin, and no faster than a stream's fastest subscriber reads.
+ * Not thread-safe.
  */
 final class EventQueue
 {
     static final int BATCH_MESSAGES = 64;
-    /** A backlog waits this long for a reader to make room. Then it flows on, and the readers are dropped as slow. */
+    /**
+     * How long a backlog yields to back pressure. After that it is sent anyway, and slow subscribers are disconnected.
+     */
     static final long STALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int MAX_CREDIT_MESSAGES = 1_024;
 
@@ -31,7 +33,10 @@ final class EventQueue
     private final Deque<Backlog> turns = new ArrayDeque<>();
     private long backlogMessages;
     private int commandMessages;
-    /** Small commands that queue behind a backlog pay for their messages, so that the backlog ends under load. */
+    /**
+     * Extra drain budget, one for each message of a small command that joins a backlog, so that backlogs shrink under
+     * load.
+     */
     private int creditMessages;
 
     private record Message(List<Topic> topics, Outbox.Event event)
@@ -51,7 +56,7 @@ final class EventQueue
         }
     }
 
-    /** Beyond so many messages in all backlogs, the readers of the longest one are disconnected. */
+    /** When all backlogs together exceed {@code maxMessages}, the subscribers of the longest are disconnected. */
     EventQueue(final StreamHub hub, final Outbox outbox, final long maxMessages)
     {
         this.hub = hub;
@@ -59,7 +64,7 @@ final class EventQueue
         this.maxMessages = maxMessages;
     }
 
-    /** Adds an event of the present command. Later commands must not change its content. */
+    /** Adds an event of the current command. It may be encoded later, so later commands must not change its content. */
     void add(final List<Topic> topics, final Outbox.Event event)
     {
         if (!Outbox.isWanted(topics))
@@ -101,10 +106,10 @@ final class EventQueue
         return !turns.isEmpty();
     }
 
-    /** Publishes a part of the backlogs. To be called between commands. */
+    /** Publishes a bounded part of the backlogs. Call it between commands. */
     void drain(final long nowNs)
     {
-        // A reader's room is known only when the last part has reached it.
+        // A subscriber's free buffer space is accurate only after the previous batch has reached its event loop.
         if (turns.isEmpty() || !hub.isBarrierPassed())
         {
             return;

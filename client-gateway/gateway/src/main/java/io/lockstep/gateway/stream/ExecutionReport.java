@@ -17,7 +17,8 @@ import io.lockstep.sbe.common.TimeInForce;
 import java.io.IOException;
 
 /**
- * One event of an order. It is encoded after its command or later, so it copies the fields that can change.
+ * An {@code executionReport} message of the user data stream. It is encoded after its command or later, so it copies
+ * the order's mutable fields.
  */
 final class ExecutionReport
 {
@@ -39,15 +40,7 @@ final class ExecutionReport
     private OrderStatus status;
     private long trailingTimeNs = OrderState.NONE;
 
-    /**
-     * A report on an order as it is now.
-     *
-     * @param order    that changed.
-     * @param change   that it went through; null for a fill.
-     * @param fill     its side of the trade; null when there is none.
-     * @param eventSeq of the event.
-     * @param timeNs   of the event.
-     */
+    /** Captures the order's current state. For a fill, {@code change} is null; otherwise {@code fill} is null. */
     ExecutionReport(
         final OrderState order,
         final OrderChange change,
@@ -81,27 +74,27 @@ final class ExecutionReport
         return order.instrumentId();
     }
 
-    /** Asset of the fee; 0, which is no asset, when nothing was traded. */
+    /** Returns 0, which is no asset, unless the report is for a fill. */
     int feeAssetId()
     {
         return null == fill ? 0 : fill.feeAssetId();
     }
 
-    /** This fill has turned out to be the last of an order by quote quantity. */
+    /** Marks this fill as the last one of an order by quote quantity. */
     void complete()
     {
         status = OrderStatus.FILLED;
     }
 
-    /** A stop begins to trail in an event of its own, so this is known only at the end of the command. */
+    /** A trailing stop activates in a later event, so its trailing time is known only at the end of the command. */
     void onCommandEnd()
     {
         trailingTimeNs = order.trailingTimeNs();
     }
 
     /**
-     * An order by quote quantity has the same quantity in all its reports. A market order closes in its command, so it
-     * has the quantity that it executed. A stop is reported long before that is known, so it has none.
+     * An order by quote quantity reports the same base quantity throughout. A market order closes within its command,
+     * so it reports the executed quantity. A stop order is reported before that is known, so it reports none.
      */
     private long reportedQuantity()
     {
@@ -124,7 +117,7 @@ final class ExecutionReport
         };
     }
 
-    /** Write it; the fee asset is null when nothing was traded. */
+    /** {@code feeAsset} is null unless the report is for a fill. */
     void write(final JsonGenerator json, final Times times, final Instrument instrument, final Asset feeAsset)
         throws IOException
     {

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Levels that have changed since the last update of a book's readers. Updates are gapless: each begins with the event
- * after the last one of the update before it, whether that had readers or not. A level that has changed and changed
- * back is told, too, for somebody may have read the book in between.
+ * The price levels that changed since the last depth update. Updates are gapless: each starts at the event after the
+ * previous update's last, even if that update had no subscribers. A level that changed and changed back is included,
+ * since a client may have fetched a depth snapshot in between.
  */
 final class LevelChanges
 {
-    /** Best first. */
+    /** Sorted best price first. */
     private final Map<Side, TreeSet<Long>> prices = Map.of(
         Side.BUY, new TreeSet<>(Collections.reverseOrder()), Side.SELL, new TreeSet<>());
     private final BookView book;
@@ -45,7 +45,7 @@ final class LevelChanges
         return prices.get(Side.BUY).isEmpty() && prices.get(Side.SELL).isEmpty();
     }
 
-    /** Write what the book holds now at these prices. */
+    /** Writes the current quantity at each changed price. */
     void write(final JsonGenerator json, final Instrument instrument) throws IOException
     {
         json.writeNumberField("U", lastUpdateId + 1);
@@ -63,7 +63,7 @@ final class LevelChanges
         }
     }
 
-    /** The readers know the book as it is now. */
+    /** Starts the next update at the book's current state. */
     void clear()
     {
         prices.values().forEach(TreeSet::clear);

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The levels that one command touches, as they were before it. An order that takes all it wants has stood at its own
- * price for a moment and has left nothing there: nobody needs to hear of that level.
+ * Detects the price levels that one command really changed, by recording their quantities before it. A fully filled
+ * taker order briefly occupies its own price level, and that transient change must not be published.
  */
 final class LevelsBefore
 {
@@ -31,11 +31,11 @@ final class LevelsBefore
         }
     }
 
-    /** The command is complete. Returns whether any level differs. */
+    /** At the end of a command, adds the changed levels to {@code changes}. Returns whether there were any. */
     boolean moveTo(final LevelChanges changes)
     {
         final boolean hasChanged = move(Side.BUY, bids, changes) | move(Side.SELL, asks, changes);
-        // A cleared map keeps its table, and every later command would scan that of the largest sweep.
+        // New maps: a cleared HashMap keeps its table, and every later command would iterate over the largest one.
         bids = new HashMap<>();
         asks = new HashMap<>();
         return hasChanged;

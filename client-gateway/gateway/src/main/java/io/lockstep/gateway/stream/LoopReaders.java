@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who reads what on one event loop, which is the only thread here. What waits when the loop is busy goes out in one
- * write for each reader, for a write costs more than the message.
+ * The subscriptions of one Netty event loop, confined to that loop. Messages that queue up while the loop is busy go
+ * out in one flush per subscriber, since the system call costs more than a message.
  */
 final class LoopReaders
 {
@@ -78,7 +78,7 @@ final class LoopReaders
         }
         if (!isFlushDue && !served.isEmpty())
         {
-            // Behind the messages that wait here already.
+            // Flush after the deliveries that are already queued on this loop.
             loop.execute(this::flush);
         }
     }

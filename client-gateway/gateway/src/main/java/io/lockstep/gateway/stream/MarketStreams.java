@@ -11,7 +11,7 @@ import io.lockstep.sbe.common.Side;
 import java.io.IOException;
 import java.util.List;
 
-/** The streams of one market. Only the read model's thread touches it. */
+/** Publishes the market data streams of one instrument. Confined to the read model's thread. */
 final class MarketStreams
 {
     private final Instrument instrument;
@@ -28,7 +28,7 @@ final class MarketStreams
     private final LevelChanges fastChanges;
     private final LevelChanges slowChanges;
     private long lastAggregateId;
-    /** The aggregate trade that the present command may still extend, or null. */
+    /** The aggregate trade that the current command may still extend, or null. */
     private AggregateTrade growing;
     private BestPrices lastBestPrices;
 
@@ -61,7 +61,7 @@ final class MarketStreams
         return instrument.instrumentId();
     }
 
-    /** Somebody has asked for a stream for the first time. */
+    /** Called when a stream gets its first subscription. */
     void open(final String kind, final List<Topic> topics)
     {
         snapshots.open(kind, topics);
@@ -92,7 +92,7 @@ final class MarketStreams
         });
     }
 
-    /** The aggregate trade that was growing is complete. */
+    /** Publishes the aggregate trade in progress, which is now complete. */
     void publishAggregate(final long eventTimeNs)
     {
         final AggregateTrade trade = growing;
@@ -123,7 +123,7 @@ final class MarketStreams
         }
     }
 
-    /** A tenth of a second has passed. */
+    /** Called every 100 ms. */
     void onTick(final long eventTimeNs, final boolean isWholeSecond)
     {
         final boolean hasFastChanges = !fastChanges.isEmpty();
@@ -140,14 +140,13 @@ final class MarketStreams
             slowChanges.clear();
         }
         snapshots.onTick(hasFastChanges, hasSlowChanges);
-        // Whoever comes to a quiet market is not to wait until something happens there.
+        // A new subscriber gets the best prices at once, even in a quiet market.
         if (Topic.takeNewReader(bestPrices))
         {
             publishBestPrices(true);
         }
     }
 
-    /** A second has passed. */
     void onSecond(final long completeMs, final long nowNs)
     {
         snapshots.onSecond(completeMs, nowNs);

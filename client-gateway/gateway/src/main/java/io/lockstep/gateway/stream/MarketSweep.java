@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Periodic work for every market, spread over duty cycles, so that orders do not wait for thousands of markets. A sweep
- * that is due while the last one runs begins when that ends. One thread.
+ * Runs a periodic task for every market, in slices over several duty cycles, so that orders do not wait for thousands
+ * of markets. A pass that becomes due during the previous one starts when that ends. Not thread-safe.
  */
 final class MarketSweep
 {
@@ -31,7 +31,7 @@ final class MarketSweep
         isDue = true;
     }
 
-    /** Returns true when a sweep has begun, before its first slice. */
+    /** Starts a pass if one is due and none is running. Returns whether it started. */
     boolean tryBegin()
     {
         if (!isDue || isRunning())
@@ -53,7 +53,7 @@ final class MarketSweep
         return null != rest;
     }
 
-    /** Returns true when this slice has ended the sweep. */
+    /** Runs the task for the next markets. Returns true if the pass is complete. */
     boolean runSlice(final Consumer<MarketStreams> work)
     {
         final long eventLimit = outbox.eventCount() + MAX_SLICE_EVENTS;
@@ -69,7 +69,7 @@ final class MarketSweep
         return true;
     }
 
-    /** After a failure, which may have left a message half written. */
+    /** Aborts the pass after a failure, which may have left a message half written. */
     void abandon()
     {
         rest = null;

@@ -12,28 +12,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Messages that wait to be published together. They are written only for topics that somebody reads. One thread. */
+/**
+ * Encodes stream messages and batches them for publication. Topics without subscribers are skipped. Not thread-safe.
+ */
 final class Outbox
 {
-    /** Writes one event. */
+    /** Encodes one stream event. */
     interface Event
     {
-        /**
-         * Write it.
-         *
-         * @param json  within the event's object.
-         * @param times unit of its times.
-         * @throws IOException never, for nothing is sent here.
-         */
+        /** Writes the event's fields into an open JSON object. The output is in memory, so no I/O error occurs. */
         void write(JsonGenerator json, Times times) throws IOException;
     }
 
-    /** One message for several events, which are added over several duty cycles. There is none without an event. */
+    /** Builds one JSON array message from events added over several duty cycles. An empty array is not published. */
     final class EventList
     {
         private final Map<Topic, ByteArrayOutputStream> texts = new HashMap<>();
 
-        /** Readers who come later may get a part of the events. */
+        /** A client that subscribes while the array is being built may get only some of the events. */
         EventList(final List<Topic> topics)
         {
             topics.stream().filter(Topic::isWanted).forEach((topic) -> texts.put(topic, new ByteArrayOutputStream()));
@@ -66,11 +62,7 @@ final class Outbox
         }
     }
 
-    /**
-     * Turns times into the reader's unit.
-     *
-     * @param unit milliseconds or microseconds.
-     */
+    /** Converts nanosecond times to the subscriber's unit: milliseconds or microseconds. */
     record Times(TimeUnit unit)
     {
         long of(final long timeNs)
@@ -96,7 +88,7 @@ final class Outbox
         return topics.get(0).isWanted() || topics.get(1).isWanted();
     }
 
-    /** Returns the length of its message in bytes; 0 when no reader wants it. */
+    /** Encodes an event. Returns the message length in bytes; 0 if the topics have no subscriber. */
     int add(final List<Topic> topics, final Event event)
     {
         int length = 0;
@@ -113,7 +105,7 @@ final class Outbox
         return length;
     }
 
-    /** Events written so far, as a measure of work. */
+    /** Events encoded so far, as a measure of work. */
     long eventCount()
     {
         return eventCount;

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A message as WebSocket frames, written once for all readers of an event loop. A server's frames are not masked, so
- * every reader gets the same bytes. One event loop.
+ * Encodes a message as WebSocket frames once for all subscribers on an event loop. Server frames are not masked, so
+ * subscribers can share the bytes. Confined to one event loop.
  */
 final class SharedFrames
 {
@@ -29,7 +29,7 @@ final class SharedFrames
         this.json = json;
     }
 
-    /** The event in an object that begins so; the caller owns a reference. */
+    /** Returns the frame whose JSON envelope starts with {@code opening}. The caller owns one reference. */
     ByteBuf in(final String opening)
     {
         return frames.computeIfAbsent(opening, this::write).retainedDuplicate();

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Streams of one market whose every message stands for itself: the best levels, and candles. They are made when
- * somebody first asks for them, and tell new readers at once how things are. One thread.
+ * The streams of one market whose messages are self-contained: partial depth and klines. A stream is created at its
+ * first subscription, and sends new subscribers the current state at once. Not thread-safe.
  */
 final class SnapshotStreams
 {
@@ -22,7 +22,7 @@ final class SnapshotStreams
     private final List<Levels> levels = new ArrayList<>();
     private final List<CandleStream> candles = new ArrayList<>();
 
-    /** The best levels of each side. */
+    /** A partial depth stream: the best {@code limit} levels of each side. */
     private record Levels(int limit, boolean isFast, List<Topic> topics)
     {
     }
@@ -34,7 +34,7 @@ final class SnapshotStreams
         this.outbox = outbox;
     }
 
-    /** Somebody has asked for a stream for the first time. Those of other kinds are not kept here. */
+    /** Called when a stream gets its first subscription. Ignores kinds other than partial depth and klines. */
     void open(final String kind, final List<Topic> topics)
     {
         if (kind.startsWith(StreamKinds.CANDLES))
@@ -52,7 +52,7 @@ final class SnapshotStreams
         }
     }
 
-    /** A tenth of a second has passed. */
+    /** Called every 100 ms. */
     void onTick(final boolean hasFastChanges, final boolean hasSlowChanges)
     {
         for (final Levels wanted : levels)
@@ -64,7 +64,6 @@ final class SnapshotStreams
         }
     }
 
-    /** A second has passed. */
     void onSecond(final long completeMs, final long nowNs)
     {
         candles.forEach((stream) -> stream.onSecond(completeMs, nowNs, outbox));

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Between the one who publishes and those who read. The publisher never waits: it hands its messages to the event
- * loops, and each of them writes to its own readers.
+ * Fans messages out from the publisher to the subscribers. The publisher never blocks: it hands its messages to the
+ * event loops, and each loop writes to its own subscribers.
  */
 public final class StreamHub
 {
@@ -26,35 +26,20 @@ public final class StreamHub
     private final AtomicInteger pendingBarriers = new AtomicInteger();
 
     /**
-     * A topic that everybody may read.
-     *
-     * @param name     of the stream; the caller has made sure that there is such a stream.
-     * @param timeUnit milliseconds or microseconds.
-     * @return the one topic of that name and unit.
+     * Returns the canonical topic of a public stream, in milliseconds or microseconds. The caller validates the name.
      */
     public Topic topic(final String name, final TimeUnit timeUnit)
     {
         return topics(name).get(UNITS.indexOf(timeUnit));
     }
 
-    /**
-     * What happens to an account.
-     *
-     * @param accountId whose.
-     * @param timeUnit  milliseconds or microseconds.
-     * @return the one topic of that account and unit.
-     */
+    /** Returns the canonical topic of an account's user data stream, in milliseconds or microseconds. */
     public Topic accountTopic(final long accountId, final TimeUnit timeUnit)
     {
         return accountTopics.computeIfAbsent(accountId, (id) -> both("account " + id)).get(UNITS.indexOf(timeUnit));
     }
 
-    /**
-     * Begin to deliver.
-     *
-     * @param subscription of a reader on this event loop.
-     * @param loop         that the caller is on.
-     */
+    /** Must be called on the subscriber's event loop. */
     public void subscribe(final Subscription subscription, final EventExecutor loop)
     {
         if (loops.computeIfAbsent(loop, LoopReaders::new).add(subscription))
@@ -63,12 +48,7 @@ public final class StreamHub
         }
     }
 
-    /**
-     * Deliver no more.
-     *
-     * @param subscription of a reader on this event loop.
-     * @param loop         that the caller is on.
-     */
+    /** Must be called on the subscriber's event loop. */
     public void unsubscribe(final Subscription subscription, final EventExecutor loop)
     {
         final LoopReaders readers = loops.get(loop);
@@ -78,7 +58,7 @@ public final class StreamHub
         }
     }
 
-    /** A stream in every unit. */
+    /** Returns a stream's topics, one per time unit, and creates them on first use. */
     List<Topic> topics(final String name)
     {
         return topics.computeIfAbsent(name, (key) ->
@@ -89,31 +69,31 @@ public final class StreamHub
         });
     }
 
-    /** A stream that somebody has asked for since; null when there is none. */
+    /** Polls the topics of the next newly created stream; null if there is none. */
     List<Topic> takeNewTopics()
     {
         return newTopics.poll();
     }
 
-    /** An account's topics; null when nobody has ever listened to it. */
+    /** Returns an account's topics; null if it has never had a subscriber. */
     List<Topic> accountTopics(final long accountId)
     {
         return accountTopics.get(accountId);
     }
 
-    /** Messages go out in the order of the calls. */
+    /** Messages are delivered in call order. */
     void publish(final List<StreamMessage> messages)
     {
         onLoops((readers) -> readers.deliver(messages));
     }
 
-    /** What should have been published was not. */
+    /** Notifies all subscribers that messages were lost. */
     void loseAll()
     {
         onLoops(LoopReaders::loseAll);
     }
 
-    /** Messages of one stream were discarded. */
+    /** Notifies the subscribers of one stream that messages were lost. */
     void lose(final List<Topic> lost)
     {
         onLoops((readers) -> readers.lose(lost));

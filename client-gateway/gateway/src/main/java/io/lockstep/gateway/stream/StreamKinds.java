@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Names of all streams there are. Stateless. */
+/** Defines and parses the stream kinds: the part of a stream name after the symbol, such as {@code depth@100ms}. */
 final class StreamKinds
 {
     static final String TRADE = "trade";
@@ -19,7 +19,7 @@ final class StreamKinds
     static final String FAST = "@100ms";
     static final String CANDLES = "kline_";
 
-    /** The one time zone that the dialect has for candles. */
+    /** The only time zone other than UTC that the Binance API offers for kline streams. */
     private static final String AHEAD = "@+08:00";
     private static final long AHEAD_MS = TimeUnit.HOURS.toMillis(8);
     private static final List<String> BOOKS_AND_TRADES =
@@ -41,7 +41,7 @@ final class StreamKinds
             .anyMatch((kind) -> TickerKind.AVERAGE != kind && kind.ofAllMarkets().equals(name));
     }
 
-    /** Whether markets have such a stream. */
+    /** Whether this is a valid kind of per-market stream. */
     static boolean isOfAMarket(final String kind)
     {
         if (kind.startsWith(CANDLES))
@@ -51,14 +51,14 @@ final class StreamKinds
         return TICKERS.contains(kind) || BOOKS_AND_TRADES.contains(kind.startsWith(DEPTH) ? withoutSpeed(kind) : kind);
     }
 
-    /** Interval of a stream of candles; null when there is no such interval. */
+    /** The interval of a kline stream; null if it is invalid. */
     static CandleInterval intervalOf(final String kind)
     {
         return CandleInterval.of(
             kind.substring(CANDLES.length(), kind.length() - (kind.endsWith(AHEAD) ? AHEAD.length() : 0)));
     }
 
-    /** Time zone of a stream of candles, milliseconds ahead of UTC. */
+    /** The UTC offset of a kline stream's time zone. */
     static long offsetMs(final String kind)
     {
         return kind.endsWith(AHEAD) ? AHEAD_MS : 0;

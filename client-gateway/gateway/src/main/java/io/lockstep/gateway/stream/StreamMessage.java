@@ -1,11 +1,6 @@
 package io.lockstep.gateway.stream;
 
-/**
- * One message for all who subscribe to a topic. Immutable: nobody changes the bytes.
- *
- * @param topic that it is for.
- * @param json  the event, UTF-8.
- */
+/** An event as UTF-8 JSON for all subscribers of a topic. The bytes are shared and must not be modified. */
 record StreamMessage(Topic topic, byte[] json)
 {
 }

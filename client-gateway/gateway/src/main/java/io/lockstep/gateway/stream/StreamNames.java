@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Finds the topic behind a stream's name, such as btcusdt@trade, or behind a listen key. Any thread. */
+/** Resolves a stream name, such as btcusdt@trade, or a listen key to its topic. Thread-safe. */
 public final class StreamNames
 {
     private static final int MAX_LENGTH = 64;
@@ -21,13 +21,6 @@ public final class StreamNames
     private final StreamHub hub;
     private final ListenKeys listenKeys;
 
-    /**
-     * Names of one gateway.
-     *
-     * @param port       that knows the markets.
-     * @param hub        that has the topics.
-     * @param listenKeys that stand for accounts.
-     */
     public StreamNames(final ClusterPort port, final StreamHub hub, final ListenKeys listenKeys)
     {
         this.listenKeys = listenKeys;
@@ -35,45 +28,25 @@ public final class StreamNames
         this.hub = hub;
     }
 
-    /**
-     * Whether a name is made like a listen key, good or not.
-     *
-     * @param name that a client sent.
-     * @return true if so.
-     */
+    /** Whether a name has the format of a listen key, valid or not. */
     public static boolean isListenKey(final String name)
     {
         return LISTEN_KEY.matcher(name).matches();
     }
 
-    /**
-     * Whether a name is a listen key that is no longer good.
-     *
-     * @param name that a client sent.
-     * @return true if so.
-     */
+    /** Whether a name is a listen key that has expired, was closed, or never existed. */
     public boolean hasEnded(final String name)
     {
         return isListenKey(name) && ApiKey.NO_ACCOUNT == listenKeys.accountOf(name);
     }
 
-    /**
-     * Hear of listen keys that are closed before their time.
-     *
-     * @param listener called with the name, on whatever thread.
-     */
+    /** Registers a listener for listen keys that are closed explicitly. It may be called on any thread. */
     public void whenEnded(final Consumer<String> listener)
     {
         listenKeys.whenClosed(listener);
     }
 
-    /**
-     * Find a topic.
-     *
-     * @param name     that a client sent, the symbol in either case.
-     * @param timeUnit of the times in its messages.
-     * @return the topic; an unknown name is an {@link io.lockstep.gateway.ApiException} that repeats it.
-     */
+    /** Returns the topic for a name whose symbol may be in either case. Throws an API error for an unknown name. */
     public Topic find(final String name, final TimeUnit timeUnit)
     {
         if (isListenKey(name))

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Turns what changes in the read model into messages for those who subscribe. Lives on the model's thread. Everything
- * is published when its command is complete, so whoever has read a message can ask for the same over HTTP.
+ * Turns changes of the read model into stream messages, on the model's thread. A change is published only when its
+ * command is complete, so a client that has received a message finds the same state over HTTP.
  */
 public final class StreamPublisher implements ModelObserver
 {
@@ -33,7 +33,7 @@ public final class StreamPublisher implements ModelObserver
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int TICKS_PER_SECOND = 10;
     private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A queued report keeps about 250 bytes alive, so the backlogs take at most an eighth of the heap. */
+    /** A queued report retains about 250 bytes, so the backlogs take at most an eighth of the heap. */
     private static final long HEAP_BYTES_PER_MESSAGE = 2_048;
 
     private final StreamHub hub;
@@ -53,12 +53,6 @@ public final class StreamPublisher implements ModelObserver
     private int ticks;
     private boolean isStopped;
 
-    /**
-     * A publisher.
-     *
-     * @param hub         to the subscribers.
-     * @param epochMicros wall clock, microseconds since the epoch.
-     */
     public StreamPublisher(final StreamHub hub, final LongSupplier epochMicros)
     {
         this.hub = hub;
@@ -77,7 +71,7 @@ public final class StreamPublisher implements ModelObserver
         accounts = new AccountStreams(hub, queue, readModel);
         nextTickNs = nowNs + TICK_NS;
         findMarkets();
-        // The events of the catch-up were not published, so every stream that is open already has a gap.
+        // Events replayed during catch-up were not published, so every existing subscription has a gap.
         hub.loseAll();
     }
 
@@ -160,7 +154,7 @@ public final class StreamPublisher implements ModelObserver
         });
     }
 
-    /** Orders must go on when their publication does not. */
+    /** Contains a publishing failure, so that it does not stop order processing. */
     private void guarded(final Runnable publication)
     {
         try
@@ -202,7 +196,7 @@ public final class StreamPublisher implements ModelObserver
         return queue.hasBacklog() ? POLL_INTERVAL_NS : nextTickNs - nowNs;
     }
 
-    /** A silent stream would look like a quiet market, so present and later readers are disconnected. */
+    /** A silent stream would look like a quiet market, so current and future subscribers are disconnected. */
     @Override
     public void onStopped(final long nowNs)
     {
@@ -258,7 +252,7 @@ public final class StreamPublisher implements ModelObserver
     private void onSecond()
     {
         final long nowNs = TimeUnit.MICROSECONDS.toNanos(epochMicros.getAsLong());
-        // Trades may be on their way here; what is older than the last event is complete.
+        // Watermark: recent trades may still be in flight, but not those older than the last event or the delay.
         final long completeMs = TimeUnit.NANOSECONDS.toMillis(Math.max(model.clusterTimeNs(), nowNs - DELAY_NS));
         final boolean isOver = secondSweep.runSlice((market) ->
         {

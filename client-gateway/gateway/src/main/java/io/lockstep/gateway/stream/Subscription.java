@@ -2,26 +2,22 @@ package io.lockstep.gateway.stream;
 
 import io.netty.buffer.ByteBuf;
 
-/** One reader of one topic. Lives on the reader's event loop. */
+/** One subscriber's subscription to one topic. Confined to the subscriber's event loop. */
 public final class Subscription
 {
-    /** Takes the messages of its subscriptions, on its event loop. */
+    /** A subscriber. It receives messages on its event loop. */
     public interface Reader
     {
-        /**
-         * Take a message, or give the reader up when it is too far behind.
-         *
-         * @param frame to write; it owns one reference.
-         */
+        /** Writes a frame, or disconnects a subscriber that is too far behind. The callee owns one reference. */
         void onFrame(ByteBuf frame);
 
-        /** The bytes that it can take now without coming near its limit. Any thread may ask. */
+        /** Bytes that can be written now without nearing the slow-consumer limit. Callable from any thread. */
         long roomBytes();
 
-        /** No more messages follow at once. */
+        /** The current batch of frames is complete and should be flushed. */
         void onFramesEnd();
 
-        /** Messages were lost, so whoever reads has to begin anew. */
+        /** Messages were lost, so the client must subscribe again. */
         void onLoss();
     }
 
@@ -30,11 +26,9 @@ public final class Subscription
     private String opening;
 
     /**
-     * A subscription; it begins with {@link StreamHub#subscribe}.
+     * Delivery starts with {@link StreamHub#subscribe}.
      *
-     * @param topic   to read.
-     * @param reader  of it.
-     * @param opening of the object around each event, up to where the event stands; empty for the event alone.
+     * @param opening the start of the JSON envelope around each event; empty for no envelope.
      */
     public Subscription(final Topic topic, final Reader reader, final String opening)
     {
@@ -43,21 +37,12 @@ public final class Subscription
         this.opening = opening;
     }
 
-    /**
-     * What is read.
-     *
-     * @return the topic.
-     */
     public Topic topic()
     {
         return topic;
     }
 
-    /**
-     * Put another object around the events that follow.
-     *
-     * @param newOpening of it; empty for none.
-     */
+    /** Changes the JSON envelope of later events; empty for no envelope. */
     public void opening(final String newOpening)
     {
         opening = newOpening;

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What the latest trades of one market come to, looked at once a second at most. One thread. */
+/** One ticker of one market: rolling trade statistics, refreshed at most once a second. Not thread-safe. */
 final class Ticker
 {
     private final TickerKind kind;
@@ -36,7 +36,7 @@ final class Ticker
         return topics;
     }
 
-    /** Look again. Returns whether there is anything to tell that was not there the last time. */
+    /** Recomputes the statistics. Returns whether they changed since the last call. */
     boolean refresh(final long nowMs)
     {
         final TradeSummary newTrades = sum(nowMs);
@@ -114,7 +114,7 @@ final class Ticker
         json.writeStringField("A", Decimals.toText(best.askQuantity(), quantityScale));
     }
 
-    /** After a span without trades the prices stand where they stood before. */
+    /** In a window without trades, all prices equal the previous close. */
     private void writeTotals(final JsonGenerator json) throws IOException
     {
         final int priceScale = instrument.priceScale();

@@ -2,14 +2,14 @@ package io.lockstep.gateway.stream;
 
 import java.util.concurrent.TimeUnit;
 
-/** The tickers there are, by the trades that they sum up. */
+/** The ticker streams, and the time window that each summarizes. */
 enum TickerKind
 {
     /** The last 24 hours, prices and totals only. */
     SHORT("miniTicker", "24hrMiniTicker", 0),
     /** The last 24 hours and the best prices. */
     FULL("ticker", "24hrTicker", 0),
-    /** The last five minutes. */
+    /** The average price of the last five minutes. */
     AVERAGE("avgPrice", "avgPrice", 0),
     /** The last hour, from the beginning of a minute. */
     HOUR("ticker_1h", "1hTicker", TimeUnit.HOURS.toMillis(1)),
@@ -29,25 +29,25 @@ enum TickerKind
         this.windowMs = windowMs;
     }
 
-    /** What follows the symbol in the stream's name. */
+    /** The part of the stream name after the symbol. */
     String code()
     {
         return code;
     }
 
-    /** Name of the events. */
+    /** The event type, sent in the field {@code e}. */
     String event()
     {
         return event;
     }
 
-    /** Length of the window that candles are summed up for; 0 for the others. */
+    /** The window length of a ticker that is computed from candles; 0 for the others. */
     long windowMs()
     {
         return windowMs;
     }
 
-    /** Name of the stream of all markets. */
+    /** The name of the all-markets stream of this ticker. */
     String ofAllMarkets()
     {
         return '!' + code + "@arr";

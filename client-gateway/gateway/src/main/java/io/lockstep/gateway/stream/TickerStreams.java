@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tickers of each market, and of all markets in one message. Only the read model's thread touches it. */
+/** Publishes the per-market ticker streams and the all-markets ticker arrays. Confined to the read model's thread. */
 final class TickerStreams
 {
     private final StreamHub hub;
     private final Outbox outbox;
     private final List<Kind> kinds = new ArrayList<>();
 
-    /** The tickers of one kind by instrument id, and the message of this second for the readers of all of them. */
+    /** The tickers of one kind by instrument id, and the all-markets message being built for the current second. */
     private static final class Kind
     {
         private final Map<Integer, Ticker> tickers = new HashMap<>();
@@ -54,18 +54,15 @@ final class TickerStreams
     {
         for (final Kind of : kinds)
         {
-            // First, so that a reader who is new is among those whom the list is written for.
+            // Take the flag before creating the list, so that the list's topics include the new subscriber's.
             of.areAllNew = Topic.takeNewReader(of.ofAllMarkets);
             of.news = outbox.new EventList(of.ofAllMarkets);
         }
     }
 
     /**
-     * A second has passed for one market.
-     *
-     * @param instrumentId of the market.
-     * @param completeMs   before which no more trades will be, milliseconds since the epoch.
-     * @param nowNs        nanoseconds since the epoch.
+     * Called once a second for each market. {@code completeMs} is a watermark: no more trades will arrive with an
+     * earlier epoch time.
      */
     void onSecond(final int instrumentId, final long completeMs, final long nowNs)
     {

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Something that clients subscribe to, in one unit of time. There is one object for each, so the publisher sees without
- * a search whether anybody listens. Any thread.
+ * A stream in one time unit. Instances are canonical, so the publisher checks for subscribers without a lookup.
+ * Thread-safe.
  */
 public final class Topic
 {
@@ -23,29 +23,24 @@ public final class Topic
         this.timeUnit = timeUnit;
     }
 
-    /**
-     * What clients call it.
-     *
-     * @return the stream's name.
-     */
     public String name()
     {
         return name;
     }
 
-    /** Unit of the times in its messages. */
+    /** The unit of the timestamps in the topic's messages. */
     TimeUnit timeUnit()
     {
         return timeUnit;
     }
 
-    /** Whether anybody listens. */
+    /** Whether the topic has subscribers. */
     boolean isWanted()
     {
         return !subscriptions.isEmpty();
     }
 
-    /** Whether somebody has come who does not know the present state; true once. */
+    /** Tests and clears the flag for a new subscriber, which needs the current state. */
     static boolean takeNewReader(final List<Topic> topics)
     {
         boolean isNew = false;
@@ -56,7 +51,7 @@ public final class Topic
         return isNew;
     }
 
-    /** The bytes that its fastest reader can take now. */
+    /** The free buffer space of the topic's fastest subscriber. */
     long roomBytes()
     {
         long most = 0;

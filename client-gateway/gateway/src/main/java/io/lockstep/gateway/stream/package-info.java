@@ -1,4 +1,2 @@
-/**
- * What changes, told to whoever subscribes: from the read model's thread to the connections' event loops.
- */
+/** Market data and user data streams: encodes read model changes and fans them out to the subscribers' event loops. */
 package io.lockstep.gateway.stream;

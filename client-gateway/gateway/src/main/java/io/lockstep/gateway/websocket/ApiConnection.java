@@ -27,9 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A connection of the WebSocket API: requests that the routes of HTTP answer, and events of accounts. Answers come as
- * soon as they are there, each with the id of its request. While too many requests are under way, or the client does
- * not read the answers, no more are taken. Lives on its event loop.
+ * A WebSocket API connection. It dispatches requests to the HTTP routes and delivers user data events. Responses carry
+ * the request's id and may be out of order. It applies back pressure while too many requests are in flight, or the
+ * client does not read its responses. Confined to its event loop.
  */
 final class ApiConnection extends Connection
 {
@@ -37,7 +37,7 @@ final class ApiConnection extends Connection
     private static final String SUBSCRIPTION_ID = "subscriptionId";
     private static final int MAX_SUBSCRIPTIONS = 16;
     private static final int OK = 200;
-    /** Of the methods that no route answers. */
+    /** The request weight of methods that have no HTTP route. */
     private static final int SESSION_WEIGHT = 2;
 
     private final RequestGate gate;
@@ -47,13 +47,13 @@ final class ApiConnection extends Connection
     private final InetAddress address;
     private final boolean hasRateLimits;
     private final ApiSession session;
-    /** Who has made each subscription. */
+    /** The API key that created each subscription, by subscription id. */
     private final Map<String, ApiKey> readers = new HashMap<>();
-    /** Decoded already, and waiting for their turn. The socket is not read meanwhile. */
+    /** Received requests that await dispatch. The socket is not read while there are any. */
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private final TurnQuota turn = new TurnQuota();
     private final long connectedUs;
-    /** The subscription that ends with the logon; null when there is none. */
+    /** The subscription that ends with the logon, or null. */
     private String logonSubscriptionId;
     private boolean isServing;
     private long authorizedUs;
@@ -61,14 +61,11 @@ final class ApiConnection extends Connection
     private int nextSubscriptionId;
 
     /**
-     * A connection that nobody has logged on to.
+     * Creates a connection that is not logged on.
      *
-     * @param hub           of all streams.
-     * @param gate          to the routes.
-     * @param epochMicros   server time, microseconds since the epoch.
-     * @param timeUnit      of all times that the client is told.
-     * @param address       of the client; null when it is not held to limits.
-     * @param hasRateLimits whether answers have them unless a request says otherwise.
+     * @param timeUnit of all timestamps sent to the client.
+     * @param address the client's; null exempts it from address limits.
+     * @param hasRateLimits whether responses include {@code rateLimits} by default.
      */
     ApiConnection(
         final StreamHub hub,
@@ -115,7 +112,7 @@ final class ApiConnection extends Connection
     @Override
     void onPing()
     {
-        // Only their weight limits them here.
+        // On this endpoint, pings are limited only by request weight.
     }
 
     @Override
@@ -131,7 +128,7 @@ final class ApiConnection extends Connection
         turn.onReadComplete();
     }
 
-    /** Requests that came before the end are still carried out: a client may cancel and leave. */
+    /** Requests received before the disconnect are still executed: a client may send cancels and leave. */
     @Override
     public void channelInactive(final ChannelHandlerContext handlerContext)
     {
@@ -146,7 +143,7 @@ final class ApiConnection extends Connection
         serve();
     }
 
-    /** A loop, because answers that come at once come from inside of it. */
+    /** Dispatches queued requests. A synchronous response re-enters this method, so a flag prevents recursion. */
     private void serve()
     {
         if (isServing)
@@ -214,7 +211,7 @@ final class ApiConnection extends Connection
             (httpStatus, contentType, body) -> answer(message, httpStatus, JsonAnswer.raw(body)));
     }
 
-    /** The methods that no route answers. */
+    /** Handles the session and subscription methods, which have no HTTP route. */
     private void handle(final ClientMessage message)
     {
         if (null == message.method())
@@ -234,7 +231,7 @@ final class ApiConnection extends Connection
         }
     }
 
-    /** The subscription of a logon ends with it. Those that were signed for go on. */
+    /** A logon's subscription ends with the logon. Subscriptions made with their own signature continue. */
     private void changeLogon(final ClientMessage message, final ApiKey key)
     {
         final boolean isEnding = key != session.key() && subscriptions().containsKey(logonSubscriptionId);
@@ -248,7 +245,7 @@ final class ApiConnection extends Connection
         }
     }
 
-    /** Returns the id of the subscription. */
+    /** Returns the subscription id. */
     private String subscribe(final ClientMessage message, final ApiKey key)
     {
         if (null == key)
@@ -280,7 +277,7 @@ final class ApiConnection extends Connection
         return Integer.toString(subscriptionId);
     }
 
-    /** One of them, or all. */
+    /** Ends the subscription that the request names, or all if it names none. */
     private void unsubscribe(final ClientMessage message)
     {
         final Value wanted = message.named().get(SUBSCRIPTION_ID);
@@ -344,7 +341,7 @@ final class ApiConnection extends Connection
         answer(message, error.httpStatus(), (json) -> JsonAnswer.error(json, error));
     }
 
-    /** From any thread. */
+    /** Callable from any thread. */
     private void answer(final ClientMessage message, final int status, final JsonAnswer.Part content)
     {
         final byte[] bytes = JsonAnswer.of((json) ->

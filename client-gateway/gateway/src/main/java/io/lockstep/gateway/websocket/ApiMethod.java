@@ -3,12 +3,7 @@ package io.lockstep.gateway.websocket;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * What a method of the WebSocket API means over HTTP. The routes of HTTP answer both.
- *
- * @param httpMethod of the route.
- * @param path       of the route.
- */
+/** Maps a WebSocket API method to the HTTP route that serves it. */
 record ApiMethod(String httpMethod, String path)
 {
     static final Map<String, ApiMethod> METHODS = new HashMap<>();

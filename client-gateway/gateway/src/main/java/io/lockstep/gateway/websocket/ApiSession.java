@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Who speaks on a connection of the WebSocket API: the key that a request is signed with, else the one that has logged
- * on. One event loop.
+ * Authenticates the requests of a WebSocket API connection: by a request's own signature, else by the session's logon.
+ * Confined to one event loop.
  */
 final class ApiSession
 {
@@ -31,7 +31,7 @@ final class ApiSession
     private final LongSupplier epochMicros;
     private ApiKey key;
 
-    /** The address is the client's; null when it is not held to limits. */
+    /** {@code address} is the client's; null exempts it from address limits. */
     ApiSession(
         final RequestGate gate, final TimeUnit timeUnit, final InetAddress address, final LongSupplier epochMicros)
     {
@@ -41,25 +41,25 @@ final class ApiSession
         this.epochMicros = epochMicros;
     }
 
-    /** Who has logged on; null for nobody. */
+    /** The logged-on key, or null. */
     ApiKey key()
     {
         return key;
     }
 
-    /** Who has logged on, with a key that is still good; null for nobody. */
+    /** The logged-on key, checked to be still valid; null if the session is not logged on. */
     ApiKey current()
     {
         return null == key ? null : gate.current(key);
     }
 
-    /** A logon ends with its key. */
+    /** A logon ends when its key is revoked or changed. */
     boolean isLoggedOn()
     {
         return null != key && gate.isCurrent(key);
     }
 
-    /** Null logs out. */
+    /** A null key logs out. */
     void logOn(final ApiKey newKey)
     {
         key = newKey;
@@ -79,7 +79,10 @@ final class ApiSession
             text(message, API_KEY), () -> prove(message), address, () -> identity(message));
     }
 
-    /** A session's requests have no signature. Their ids tell two equal orders of one millisecond apart. */
+    /**
+     * The bytes by which a retry is recognized. Requests in a logged-on session are unsigned, so the request id
+     * distinguishes equal orders within one millisecond.
+     */
     private static byte[] identity(final ClientMessage message)
     {
         final String id = message.named().containsKey(SIGNATURE) ? "" : " " + message.id();
@@ -95,7 +98,7 @@ final class ApiSession
         return proveSigned(message);
     }
 
-    /** Who has signed a request that no route answers. */
+    /** Verifies the signature and timestamp of a request that has no HTTP route, and returns its key. */
     ApiKey proveInTime(final ClientMessage message)
     {
         final ApiKey signer = proveSigned(message);
@@ -103,7 +106,7 @@ final class ApiSession
         return signer;
     }
 
-    /** What is signed are all parameters but the signature, as they were sent, by name. */
+    /** The signature covers all other parameters as they were sent, sorted by name. */
     private static String signedText(final ClientMessage message)
     {
         final StringBuilder payload = new StringBuilder();

@@ -15,17 +15,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a client sent over a WebSocket: a method, its parameters by name or in a list, and an id that the answer
- * repeats. Values are text exactly as sent, because clients sign that text. Immutable.
+ * A parsed WebSocket request. Values keep their exact text, because clients sign that text.
  *
- * @param id     to repeat; null when there is none.
- * @param method to run; null when it was not sent.
- * @param named  parameters by name, in the order sent, those that are null left out.
- * @param listed parameters in a list.
+ * @param id echoed in the response; null if absent.
+ * @param method null if absent.
+ * @param named named parameters in the order sent, without those that are JSON null.
+ * @param listed positional parameters.
  */
 record ClientMessage(Id id, String method, Map<String, Value> named, List<Value> listed)
 {
-    /** A parameter that any request may have. */
+    /** An optional parameter of every request. */
     static final String RATE_LIMITS = "returnRateLimits";
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -33,12 +32,7 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
             .maxNestingDepth(8).maxStringLength(4096).maxNameLength(128).maxNumberLength(64).build())
         .build();
 
-    /**
-     * A number or a string, which stays what it was.
-     *
-     * @param text     of it.
-     * @param isString whether it was a string.
-     */
+    /** A request id. It is echoed with its original JSON type: number or string. */
     record Id(String text, boolean isString)
     {
         void write(final JsonGenerator json) throws IOException
@@ -55,21 +49,21 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
     }
 
     /**
-     * The value of a parameter.
+     * A parameter value.
      *
-     * @param text  as sent: without quotes when it was a string, without blanks when it was a list.
-     * @param token that it began with.
+     * @param text as sent; a string without its quotes, an array without whitespace.
+     * @param token the value's first JSON token.
      */
     record Value(String text, JsonToken token)
     {
-        /** As over HTTP, where numbers have no exponent. */
+        /** The value as an HTTP parameter, in which numbers have no exponent. */
         String plain()
         {
             return token.isNumeric() ? Decimals.plain(text) : text;
         }
     }
 
-    /** Whether the answer is to have rate limits: as the request says, else as the connection does. */
+    /** Whether the response includes rate limits. The request's parameter overrides the connection's default. */
     boolean wantsRateLimits(final boolean defaultValue)
     {
         final Value value = named.get(RATE_LIMITS);
@@ -77,11 +71,9 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
     }
 
     /**
-     * Read a message.
+     * Parses a UTF-8 message.
      *
-     * @param bytes UTF-8.
-     * @return the message.
-     * @throws IOException if it is not one JSON object of this shape; it says what is wrong.
+     * @throws IOException if it is not exactly one JSON object of the expected shape.
      */
     static ClientMessage read(final byte[] bytes) throws IOException
     {
@@ -143,7 +135,7 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
         {
             case VALUE_NULL ->
             {
-                // As if there were none.
+                // Same as no parameters.
             }
             case START_ARRAY ->
             {

@@ -35,8 +35,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
 /**
- * One WebSocket connection. A client that does not read what it subscribed to is dropped, because its messages would
- * pile up here; one that is gone without a word is found by pings. Lives on its event loop.
+ * The base of all WebSocket connections: subscriptions, ping and pong, and closing. A slow consumer is disconnected,
+ * because its messages would pile up in the gateway. Pings detect a dead peer. Confined to its event loop.
  */
 abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> implements Subscription.Reader
 {
@@ -51,51 +51,53 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     private final StreamHub hub;
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
-    /** A topic may be subscribed to under several names. The first of them delivers it. */
+    /** A topic may be subscribed to under several names. Only the first subscription delivers its messages. */
     private final Map<Topic, Set<Subscription>> byTopic = new HashMap<>();
     private final IntConsumer meter;
     private ChannelHandlerContext context;
     private Future<?> nextPing;
     private Future<?> end;
     private int pingsWithoutPong;
-    /** The last words are said: nothing more is heard or told. */
+    /** Set once the connection is closing: no further message is read or written. */
     private boolean isOver;
 
-    /** The meter counts weight towards the limit of the client's address, and throws beyond it. */
+    /** {@code meter} charges request weight to the client's address, and throws above the limit. */
     Connection(final StreamHub hub, final IntConsumer meter)
     {
         this.hub = hub;
         this.meter = meter;
     }
 
-    /** A text or binary message has come whole. */
+    /** Called with each complete text or binary message. */
     abstract void onMessage(byte[] message);
 
-    /** A client's ping has come, which was answered. */
+    /** Called after a client's ping has been answered. */
     abstract void onPing();
 
-    /** Time has passed: what has ended meanwhile may go. */
+    /** Called at each ping interval, to end expired subscriptions. */
     void onPause()
     {
     }
 
-    /** An API key was revoked or changed, so its streams end. From any thread. */
+    /** Ends the streams of a revoked or changed API key. Callable from any thread. */
     void endKey(final ApiKey key)
     {
     }
 
-    /** A listen key was closed, so its stream ends. From any thread. */
+    /** Ends the stream of a closed listen key. Callable from any thread. */
     void endListenKey(final String name)
     {
     }
 
-    /** Count weight; beyond the limit this throws 429 or 418. */
+    /** Charges request weight. Throws HTTP 429 or 418 above the limit. */
     final void charge(final int weight)
     {
         meter.accept(weight);
     }
 
-    /** A frame without an answer cannot be rejected with 429, so only a ban has an effect: it closes the connection. */
+    /**
+     * A frame that has no response cannot be rejected with 429, so only a ban has an effect: it closes the connection.
+     */
     private void chargeFrame()
     {
         try
@@ -111,7 +113,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
     }
 
-    /** Counts the fragments of a message, which the aggregator hides from this handler. */
+    /** Charges weight for the fragments of a message, which the aggregator hides from this handler. */
     final ChannelHandler fragmentMeter()
     {
         return new ChannelInboundHandlerAdapter()
@@ -128,7 +130,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         };
     }
 
-    /** Whether the connection is closing, and hears no more. */
+    /** Whether the connection is closing or closed. */
     final boolean isOver()
     {
         return isOver;
@@ -139,7 +141,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         return context;
     }
 
-    /** What is read, by the client's name for it. */
+    /** The subscriptions, keyed by the name that the client used. */
     final Map<String, Subscription> subscriptions()
     {
         return subscriptions;
@@ -156,7 +158,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
     }
 
-    /** Returns whether there was such a subscription. */
+    /** Returns whether the subscription existed. */
     final boolean unsubscribe(final String name)
     {
         final Subscription subscription = subscriptions.remove(name);
@@ -170,7 +172,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
             }
             else
             {
-                // First, so that the topic is never without a reader.
+                // Subscribe the successor first, so that the topic is never without a subscriber.
                 hub.subscribe(ofTopic.iterator().next(), context.executor());
             }
             hub.unsubscribe(subscription, context.executor());
@@ -244,7 +246,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         else if (frame instanceof PingWebSocketFrame)
         {
-            // RFC 6455 lets pongs be skipped. They must not pile up behind a client that does not read.
+            // RFC 6455 allows skipping pongs. They must not pile up for a client that does not read.
             if (context.channel().isWritable())
             {
                 context.write(new PongWebSocketFrame(frame.content().retain()));
@@ -254,7 +256,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         else if (frame instanceof PongWebSocketFrame)
         {
-            // The pong that the gateway has asked for is free.
+            // Only unsolicited pongs are charged.
             if (0 == pingsWithoutPong)
             {
                 chargeFrame();
@@ -267,7 +269,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
     }
 
-    /** The pongs of one read go out in one write. */
+    /** Flushes the pongs of one read in one write. */
     @Override
     public void channelReadComplete(final ChannelHandlerContext handlerContext)
     {
@@ -302,7 +304,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         if (!context.channel().isWritable())
         {
-            // Perhaps it is only that nothing was sent for a while.
+            // The buffer may be full only because it has not been flushed yet.
             context.flush();
         }
         if (context.channel().isWritable())
@@ -336,7 +338,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         close(WebSocketCloseStatus.INTERNAL_SERVER_ERROR, "events were lost: subscribe again");
     }
 
-    /** The gateway stops: clients may look for another one before the connection breaks. */
+    /** Announces the gateway's shutdown and closes, so that the client can fail over to another gateway. */
     final void endWithServer()
     {
         context.executor().execute(() ->
@@ -350,7 +352,7 @@ abstract class Connection extends SimpleChannelInboundHandler<WebSocketFrame> im
         });
     }
 
-    /** Wait until the connection is closed, for so long at most. From any thread but its own. */
+    /** Waits until the connection is closed or the timeout expires. Must not be called on its event loop. */
     final void awaitEnd(final long timeoutNs)
     {
         context.channel().closeFuture().awaitUninterruptibly(timeoutNs, TimeUnit.NANOSECONDS);

@@ -25,14 +25,17 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The opening handshake as RFC 6455, section 4.2, has it. Stateless. */
+/** Validates and performs the WebSocket opening handshake of RFC 6455, section 4.2. Stateless. */
 final class Handshake
 {
     private static final String VERSION = "13";
     /** Base64 of 16 bytes. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
 
-    /** Netty's own order installs the frame decoder first, which answers an early frame before the handshake. */
+    /**
+     * Sends the handshake response before installing the frame decoder. Netty does the reverse, and so can respond to
+     * an early frame before the handshake.
+     */
     private static final class Handshaker extends WebSocketServerHandshaker13
     {
         private Handshaker(final WebSocketDecoderConfig decoder)
@@ -42,7 +45,7 @@ final class Handshake
 
         private void upgrade(final ChannelHandlerContext context, final FullHttpRequest request)
         {
-            // Netty throws at a list of protocols, which the RFC allows.
+            // Netty throws if the Upgrade header lists several protocols, although the RFC allows that.
             request.headers().set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
             context.write(newHandshakeResponse(request, null)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
             context.pipeline().remove(HttpObjectAggregator.class);
@@ -59,7 +62,7 @@ final class Handshake
     {
     }
 
-    /** Returns the decoded URI of a valid handshake; any other request throws. */
+    /** Returns the decoded URI of a valid handshake request; throws for any other request. */
     static QueryStringDecoder check(final FullHttpRequest request)
     {
         final HttpHeaders headers = request.headers();
@@ -81,7 +84,7 @@ final class Handshake
         final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
         try
         {
-            // Both are decoded at their first use.
+            // Force the lazy decoding of path and query, to detect malformed escapes here.
             uri.path();
             uri.parameters();
             return uri;
@@ -96,7 +99,7 @@ final class Handshake
     {
         final WebSocketDecoderConfig decoder = WebSocketDecoderConfig.newBuilder()
             .maxFramePayloadLength(maxFrameBytes)
-            // The connection itself says goodbye.
+            // The connection's handler sends the close frame itself.
             .closeOnProtocolViolation(false).build();
         new Handshaker(decoder).upgrade(context, request);
     }

@@ -11,18 +11,13 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Writes answers. Stateless. */
+/** Encodes WebSocket responses as JSON. Stateless. */
 final class JsonAnswer
 {
-    /** Writes a part of an answer. */
+    /** Writes a part of a response. */
     interface Part
     {
-        /**
-         * Write it.
-         *
-         * @param json to write to.
-         * @throws IOException never, for nothing is sent here.
-         */
+        /** The output is in memory, so no I/O error occurs. */
         void write(JsonGenerator json) throws IOException;
     }
 
@@ -34,7 +29,7 @@ final class JsonAnswer
     {
     }
 
-    /** An object with these fields. */
+    /** Encodes a JSON object with the given fields. */
     static byte[] of(final Part fields)
     {
         return write((json) ->
@@ -59,7 +54,7 @@ final class JsonAnswer
         return bytes.toByteArray();
     }
 
-    /** A value that is JSON already. It goes past the generator, which fails on half of a surrogate pair. */
+    /** A value that is already JSON. It bypasses the generator, which fails on an unpaired surrogate. */
     static Part raw(final String value)
     {
         return (json) ->
@@ -70,7 +65,7 @@ final class JsonAnswer
         };
     }
 
-    /** An error as HTTP writes it. */
+    /** Writes an error in the same format as the HTTP API. */
     static void error(final JsonGenerator json, final ApiException error) throws IOException
     {
         json.writeStartObject();
@@ -83,7 +78,7 @@ final class JsonAnswer
         json.writeEndObject();
     }
 
-    /** The id of what is answered; null when it had none or could not be read. */
+    /** Writes the request's id; JSON null if the request had none or could not be parsed. */
     static void id(final JsonGenerator json, final ClientMessage message) throws IOException
     {
         json.writeFieldName("id");
@@ -97,7 +92,7 @@ final class JsonAnswer
         }
     }
 
-    /** What is wrong with a message, without the part of it that the parser repeats. */
+    /** The parse error's message, without the location and source excerpt that Jackson appends. */
     static String firstLine(final IOException ex)
     {
         return ex instanceof JsonProcessingException jackson ? jackson.getOriginalMessage() : ex.getMessage();

@@ -18,7 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/** A connection that reads streams and says which. Lives on its event loop. */
+/**
+ * A connection to the stream endpoints. It delivers subscribed streams and handles SUBSCRIBE, UNSUBSCRIBE and the other
+ * control messages. Confined to its event loop.
+ */
 final class StreamConnection extends Connection
 {
     private static final int UNKNOWN_PROPERTY = 0;
@@ -26,20 +29,20 @@ final class StreamConnection extends Connection
     private static final int INVALID_REQUEST = 2;
     private static final int INVALID_JSON = 3;
     private static final String METHODS = "SUBSCRIBE, UNSUBSCRIBE, LIST_SUBSCRIPTIONS, SET_PROPERTY, GET_PROPERTY";
-    /** A new reader has the present state of a stream written for it. */
+    /** Subscriptions cost weight, because each new subscriber makes the publisher encode the stream's current state. */
     static final int STREAMS_PER_WEIGHT = 16;
     private static final String COMBINED = "combined";
 
     private final StreamNames names;
     private final TimeUnit timeUnit;
     private final WebSocketLimits limits;
-    /** The listen keys among the subscriptions, for other threads. */
+    /** The subscribed listen keys. Other threads read this set. */
     private final Set<String> listenKeys = ConcurrentHashMap.newKeySet();
     private boolean isCombined;
     private long second;
     private int messagesInSecond;
 
-    /** A request that is answered with an error of the dialect for streams. */
+    /** Rejects a control message with one of the Binance API's stream error codes. */
     private static final class Refusal extends RuntimeException
     {
         private static final long serialVersionUID = 1L;
@@ -54,14 +57,10 @@ final class StreamConnection extends Connection
     }
 
     /**
-     * A connection that reads nothing yet.
+     * Creates a connection without subscriptions.
      *
-     * @param hub        of all streams.
-     * @param names      of them.
-     * @param timeUnit   of the times in the events.
-     * @param limits     of a connection.
-     * @param isCombined whether each event comes in an object that names its stream.
-     * @param meter      of the weight that the client uses.
+     * @param isCombined whether each event is wrapped in an object that names its stream.
+     * @param meter charges request weight to the client's address.
      */
     StreamConnection(
         final StreamHub hub,
@@ -86,7 +85,7 @@ final class StreamConnection extends Connection
             if (StreamNames.isListenKey(name))
             {
                 listenKeys.add(name);
-                // It may have been closed since it was looked up.
+                // The listen key may have been closed since it was resolved.
                 if (names.hasEnded(name))
                 {
                     endListenKey(name);
@@ -100,7 +99,7 @@ final class StreamConnection extends Connection
         return isCombined ? "{\"stream\":\"" + name + "\",\"data\":" : "";
     }
 
-    /** A listen key that nobody asked for again ends its stream. */
+    /** Ends the streams of listen keys that were not renewed. */
     @Override
     void onPause()
     {
@@ -136,7 +135,7 @@ final class StreamConnection extends Connection
         countMessage();
     }
 
-    /** Returns false when the client has said too much, and is sent away. */
+    /** Counts a client message. Above the rate limit, closes the connection and returns false. */
     private boolean countMessage()
     {
         final long now = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
@@ -158,7 +157,7 @@ final class StreamConnection extends Connection
         {
             return;
         }
-        // Answers are bounded by the rate of messages, but not their sum.
+        // The rate limit does not bound the responses that pile up for a client that never reads.
         if (!context().channel().isWritable())
         {
             context().close();
@@ -211,7 +210,8 @@ final class StreamConnection extends Connection
         {
             case "SUBSCRIBE" ->
             {
-                // First, for a client with the answer counts on hearing everything. Events come behind it all the same.
+                // Subscribe before responding, so that the client misses no event after the response. Events are still
+                // written after it.
                 read(streams(message.listed()));
                 reply(message, JsonAnswer.NULL);
             }
@@ -260,7 +260,7 @@ final class StreamConnection extends Connection
         }).toList();
     }
 
-    /** All or none: the first bad name refuses the request. */
+    /** All or nothing: one invalid name rejects the whole request. */
     private Map<String, Topic> streams(final List<Value> params)
     {
         final Map<String, Topic> streams = new LinkedHashMap<>();
@@ -320,7 +320,7 @@ final class StreamConnection extends Connection
             json.writeNumberField("code", code);
             json.writeStringField("msg", text);
             json.writeEndObject();
-            // Some clients look for it here.
+            // Some client libraries expect the error fields at the top level.
             json.writeNumberField("code", code);
             json.writeStringField("msg", text);
             JsonAnswer.id(json, message);

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/** Lets clients in that ask for a WebSocket, as many as there is room for. Any event loop. */
+/** Upgrades HTTP connections to WebSocket, up to the connection limit. Callable from any event loop. */
 public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
 {
     private static final String STREAMS = "/ws";
@@ -44,15 +44,6 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
     private final AtomicInteger count = new AtomicInteger();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
-    /**
-     * A gate.
-     *
-     * @param hub         of all streams.
-     * @param names       of them.
-     * @param gate        to the routes that answer requests.
-     * @param limits      of the clients.
-     * @param epochMicros server time, microseconds since the epoch.
-     */
     public WebSocketGate(
         final StreamHub hub,
         final StreamNames names,
@@ -125,17 +116,12 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
             final StreamConnection connection = new StreamConnection(
                 hub, names, timeUnit, limits, isCombined, (weight) -> gate.charge(address, weight));
             add(context, connection);
-            // First, for a client that is let in counts on hearing everything from then on.
+            // Subscribe before the handshake response, so that the client misses no event after it.
             connection.read(streams);
         }
         Handshake.accept(context, request, limits.maxMessageBytes());
     }
 
-    /**
-     * How many connections are open.
-     *
-     * @return their number.
-     */
     public int size()
     {
         return connections.size();
@@ -150,7 +136,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
         context.channel().closeFuture().addListener((closed) -> connections.remove(connection));
     }
 
-    /** Tell all clients that the gateway stops, and give them a moment to hear it. */
+    /** Announces the shutdown to all clients, and waits up to a second for their connections to close. */
     @Override
     public void close()
     {
@@ -180,13 +166,13 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
     }
 
     /**
-     * Names in the path or in the parameter streams, separated by slashes. Some libraries number their connections in
-     * the path: what has no at sign there and is no listen key is no stream.
+     * Parses the slash-separated stream names in the path or the parameter {@code streams}. Some libraries put a
+     * connection number in the path, so a segment without '@' is ignored unless it is a listen key.
      */
     private static List<String> names(final QueryStringDecoder uri, final boolean isCombined)
     {
         final String text = isCombined ?
-            // The plus of a time zone arrives as a blank when it is not encoded.
+            // An unencoded plus in a time zone offset was decoded as a space.
             String.join("/", uri.parameters().getOrDefault("streams", List.of())).replace(' ', '+') :
             uri.path().substring(STREAMS.length());
         return Arrays.stream(text.split("/"))

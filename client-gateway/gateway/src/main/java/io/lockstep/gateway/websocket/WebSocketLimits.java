@@ -1,13 +1,13 @@
 package io.lockstep.gateway.websocket;
 
 /**
- * What one client may take of the gateway.
+ * The resource limits for WebSocket clients.
  *
- * @param maxConnections       WebSocket connections open at once, of all clients together.
- * @param maxStreams           streams that one connection reads.
- * @param maxMessagesPerSecond messages that one connection sends to manage its streams, pings included.
- * @param maxMessageBytes      of one message from a client.
- * @param maxPendingBytes      that a connection may be behind before it is dropped.
+ * @param maxConnections open connections of all clients together.
+ * @param maxStreams subscriptions per connection.
+ * @param maxMessagesPerSecond control messages and pings per stream connection.
+ * @param maxMessageBytes the size of one client message.
+ * @param maxPendingBytes unsent bytes at which a slow consumer is disconnected.
  */
 public record WebSocketLimits(
     int maxConnections, int maxStreams, int maxMessagesPerSecond, int maxMessageBytes, int maxPendingBytes)

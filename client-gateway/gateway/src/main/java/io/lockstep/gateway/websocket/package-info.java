@@ -1,2 +1,2 @@
-/** What clients say and hear over WebSocket: subscriptions, and requests that the routes of HTTP answer. */
+/** The WebSocket endpoints: stream subscriptions, and the WebSocket API, whose requests the HTTP routes serve. */
 package io.lockstep.gateway.websocket;
