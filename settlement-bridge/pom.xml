@@ -20,7 +20,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <!-- What the bridge writes, the gateway reads. -->
+    <!-- Tests read the bridge's tables through the gateway. -->
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>

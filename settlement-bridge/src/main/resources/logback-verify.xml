@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The verifier's results go to stdout, for people and scripts; what went wrong on the way goes to stderr. -->
+<!-- The tools print their results to stdout, so their log goes to stderr. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
@@ -7,7 +7,7 @@
   </appender>
   <logger name="org.apache.kafka" level="ERROR"/>
   <logger name="com.datastax.oss.driver" level="ERROR"/>
-  <!-- What the driver's Netty says when a session is closed without a quiet period. -->
+  <!-- The driver's Netty logs errors when a session is closed without a quiet period. -->
   <logger name="com.datastax.oss.driver.shaded.netty.util.concurrent" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>

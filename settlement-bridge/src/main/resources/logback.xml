@@ -17,16 +17,16 @@
     <appender-ref ref="stdout"/>
   </appender>
   <logger name="org.apache.kafka" level="WARN"/>
-  <!-- One warning per poll while a broker is away; the sink's own state says it once. -->
+  <!-- Warns on every poll while a broker is down; the sink reports that once. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="ERROR"/>
-  <!-- Warns about every partition that is looked at and left again. -->
+  <!-- Warns about every partition that is assigned only briefly. -->
   <logger name="org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils" level="ERROR"/>
   <logger name="com.datastax.oss.driver" level="WARN"/>
   <!-- Warns at each attempt to reconnect. -->
   <logger name="com.datastax.oss.driver.internal.core.pool.ChannelPool" level="ERROR"/>
   <logger name="com.datastax.oss.driver.internal.core.control.ControlConnection" level="ERROR"/>
   <logger name="net.openhft" level="WARN"/>
-  <!-- What the driver's Netty says when a session is closed without a quiet period. -->
+  <!-- The driver's Netty logs errors when a session is closed without a quiet period. -->
   <logger name="com.datastax.oss.driver.shaded.netty.util.concurrent" level="OFF"/>
   <!-- A line for each event, with its ids. -->
   <logger name="io.lockstep.settlement.events" level="${LOCKSTEP_LOG_COMMANDS:-OFF}"/>

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells the cluster, about once a second, the lowest event that every sink holds durably: not what its store has
- * acknowledged, but what it will still hold after a crash. Below it recordings may be purged; the journal does not
- * count, because it does not survive a power cut.
+ * Sends the cluster a settlement ack about once a second: the highest event that every sink would still hold after a
+ * crash of its store. The nodes may purge their recordings below that event. The journal does not count, because it
+ * does not survive a power failure.
  */
 final class AckSender extends Stoppable
 {
     private static final Logger LOG = LoggerFactory.getLogger(AckSender.class);
     private static final long ACK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-    /** Acks get no answer, so an open session needs only its keep-alives. */
+    /** Acks get no reply, so an open session only has to send keep-alives. */
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long CONNECTING_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -34,11 +34,7 @@ final class AckSender extends Stoppable
     private volatile boolean connected;
     private volatile long ackedEventSeq;
 
-    /**
-     * @param configuration with the ingress endpoints and the key.
-     * @param sinks         whose lowest position counts.
-     * @param tail          of the cluster's stream: positions of another chain, or beyond it, are not acknowledged.
-     */
+    /** @param tail bounds the acks: a sink position beyond the tail, or on another chain, is not acknowledged. */
     AckSender(final SettlementConfiguration configuration, final List<SinkStatus> sinks, final TailAgent tail)
     {
         super("ack-sender");
@@ -52,7 +48,7 @@ final class AckSender extends Stoppable
         return ackedEventSeq;
     }
 
-    /** Age of the last event that was acknowledged, when there are later ones; 0 when there are none, -1 if unknown. */
+    /** Returns the age of the last acknowledged event: 0 when no later event exists, -1 if unknown. */
     long ackedAgeMs()
     {
         return ackedEventSeq >= tail.position().eventSeq() ? 0 : age.ageMs(System.currentTimeMillis());
@@ -133,7 +129,7 @@ final class AckSender extends Stoppable
         }
     }
 
-    /** Acks are never answered. */
+    /** Ignores all egress, because acks get no reply. */
     private static final class Deaf implements ExchangeListener
     {
         @Override

@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How old the last event is that was acknowledged to the nodes. Events are acknowledged up to half a minute after they
- * came, so the times of some are noted. One thread writes, any may ask.
+ * Tracks the age of the last event that was acknowledged to the nodes. An ack follows its event by up to half a minute,
+ * so event timestamps are sampled and kept until then. One thread writes; any thread may read.
  */
 final class AckedAge
 {
     static final long UNKNOWN = -1;
-    /** An hour of them, when one is taken each second. */
+    /** One hour of samples at one per second. */
     private static final int MAX_NOTES = 3_600;
 
     private final Deque<Note> notes = new ArrayDeque<>();
@@ -20,10 +20,7 @@ final class AckedAge
     {
     }
 
-    /**
-     * @param eventSeq of an event that has come.
-     * @param timeMs   when it was made.
-     */
+    /** Samples the cluster timestamp of a received event. */
     void received(final long eventSeq, final long timeMs)
     {
         if (notes.size() < MAX_NOTES && (notes.isEmpty() || notes.getLast().eventSeq() < eventSeq))
@@ -32,9 +29,6 @@ final class AckedAge
         }
     }
 
-    /**
-     * @param eventSeq of the last event that was acknowledged.
-     */
     void acknowledged(final long eventSeq)
     {
         while (!notes.isEmpty() && notes.getFirst().eventSeq() <= eventSeq)
@@ -43,10 +37,7 @@ final class AckedAge
         }
     }
 
-    /**
-     * @param nowMs time of day.
-     * @return age of the last event whose time is known, or {@link #UNKNOWN}.
-     */
+    /** Returns the age of the newest acknowledged sample, or {@link #UNKNOWN}. */
     long ageMs(final long nowMs)
     {
         final long timeMs = ackedTimeMs;

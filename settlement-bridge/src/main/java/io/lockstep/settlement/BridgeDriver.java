@@ -18,46 +18,36 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * The media driver that the bridge reads the exchange by: one that runs already, or its own. Stateless.
- */
+/** Launches the bridge's embedded Aeron media driver, unless a live driver already uses the directory. */
 public final class BridgeDriver
 {
     private static final Logger LOG = LoggerFactory.getLogger(BridgeDriver.class);
-    /** A driver that has not been heard for so long is dead to its clients too (Aeron's default driver timeout). */
+    /** Aeron's default driver timeout: after this long without a heartbeat, clients consider a driver dead. */
     private static final long TIMEOUT_MS = 10_000;
-    /** Of a heart that beats every second. */
+    /** Three missed heartbeats: a driver writes one every second. */
     private static final long BEATS_MISSED_MS = 3_000;
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** Which driver was started last by the owner of a folder. */
+    /** File that holds the {@link #id} of the last driver that this bridge launched. */
     private static final String OWN_DRIVER = "driver.id";
-    /** What {@link #id} says of a driver that was killed before it had written who it is. */
+    /** The {@link #id} of a driver that was killed before it wrote its start time and pid. */
     private static final String NOT_BEGUN = "0 0";
 
     private BridgeDriver()
     {
     }
 
-    /**
-     * Use the driver that runs in a folder, or start one there.
-     *
-     * @param aeronDir folder.
-     * @return the driver that was started, or null.
-     */
+    /** Returns the launched driver, or null if one is already running in the directory. */
     public static MediaDriver launchUnlessRunning(final String aeronDir)
     {
         return isRunning(aeronDir) ? null : launch(aeronDir);
     }
 
     /**
-     * The same for a process that owns a folder. If the driver was its own when it was killed, it need not wait to see
-     * whether that driver lives.
+     * Like {@link #launchUnlessRunning(String)}, but skips the wait for a heartbeat if the existing driver belonged to
+     * this bridge's previous process.
      *
-     * @param aeronDir folder of the driver.
-     * @param ownDir   folder that no other process uses.
-     * @return the driver that was started, or null.
-     * @throws IOException when the own folder cannot be written.
+     * @param ownDir a directory that no other process uses; it stores the driver's id.
      */
     static MediaDriver launchUnlessRunning(final String aeronDir, final Path ownDir) throws IOException
     {
@@ -74,7 +64,7 @@ public final class BridgeDriver
         return driver;
     }
 
-    /** @return what tells the folder's last driver from all others; empty when there was none. */
+    /** Returns the start time and pid of the directory's last driver, or an empty string if it has had none. */
     private static String id(final String aeronDir)
     {
         final MappedByteBuffer cnc =
@@ -104,8 +94,8 @@ public final class BridgeDriver
     }
 
     /**
-     * A driver that was killed a moment ago looks alive by the age of its heartbeat, and a bridge that took it for one
-     * would never hear from the exchange: so the heart must beat again, which it does every second.
+     * Waits for a new heartbeat. A driver that was just killed still has a recent one, and a bridge that attached to it
+     * would never receive an event.
      */
     private static boolean isRunning(final String aeronDir)
     {
@@ -131,7 +121,7 @@ public final class BridgeDriver
         {
             final ManyToOneRingBuffer toDriver = new ManyToOneRingBuffer(
                 CncFileDescriptor.createToDriverBuffer(cnc, CncFileDescriptor.createMetaDataBuffer(cnc)));
-            // A driver in another container has a process id that says nothing here, so its silence counts too.
+            // The pid of a driver in another container means nothing here, so a dead pid also needs missed heartbeats.
             final boolean isAlive = ProcessHandle.of(CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc)))
                 .map(ProcessHandle::isAlive).orElse(false);
             final long heartbeatMs = toDriver.consumerHeartbeatTime();

@@ -12,12 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What the bridge tells Prometheus. Reads volatile figures only, on the thread that asks.
- */
+/** The bridge's Prometheus metrics. A scrape reads only volatile fields, on the caller's thread. */
 final class BridgeMetrics
 {
-    /** All metrics of the bridge. */
     static final MetricList LIST = new MetricList();
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
@@ -57,12 +54,9 @@ final class BridgeMetrics
     private final CountersReader counters;
 
     /**
-     * @param journalDir whose disk is watched.
-     * @param driver     of this process, or null when it uses another's.
-     * @param tail       to report.
-     * @param sinks      to report.
-     * @param acks       to report.
-     * @param operations to report, or null when the bridge takes none.
+     * @param journalDir directory whose disk space is reported.
+     * @param driver the embedded media driver, or null when the bridge uses an external one.
+     * @param operations null when the bridge does not consume balance.operations.
      */
     BridgeMetrics(
         final Path journalDir,

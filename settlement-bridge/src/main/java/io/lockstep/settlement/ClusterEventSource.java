@@ -12,9 +12,7 @@ import org.slf4j.LoggerFactory;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
-/**
- * The cluster's recorded event stream as a source.
- */
+/** An {@link EventSource} that reads the event stream from the nodes' Aeron archives. */
 public final class ClusterEventSource implements EventSource
 {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterEventSource.class);
@@ -26,11 +24,9 @@ public final class ClusterEventSource implements EventSource
     private final BooleanSupplier leaderPresent;
 
     /**
-     * @param archives      endpoints of the nodes to read from.
-     * @param egressHost    of this process, to which the nodes send.
-     * @param keyFile       credentials.
-     * @param aeronDir      of a running media driver.
-     * @param leaderPresent whether the cluster has a leader; without one, nodes that are behind may just be starting.
+     * @param archives the nodes' archive endpoints.
+     * @param egressHost address of this process, to which the nodes send.
+     * @param leaderPresent whether the cluster has a leader; without one, a lagging node may just be starting.
      */
     public ClusterEventSource(
         final String archives,

@@ -1,15 +1,10 @@
 package io.lockstep.settlement;
 
-/**
- * A configuration that cannot be used. The message names the key and the rule.
- */
+/** The configuration is invalid. The message names the key and the rule that it breaks. */
 public final class ConfigurationException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message that names the key and the rule.
-     */
     public ConfigurationException(final String message)
     {
         super(message);

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * One line for each event, with the ids by which its command is found in the gateway's log. The log's configuration
- * switches it on.
+ * Logs one line per event, with the ids that correlate it with its command in the gateway's log. It is enabled in the
+ * logging configuration.
  */
 public final class EventLog
 {
@@ -23,11 +23,6 @@ public final class EventLog
     {
     }
 
-    /**
-     * @param sink     that has stored events.
-     * @param eventSeq of the last one.
-     * @param count    of them.
-     */
     public static void stored(final String sink, final long eventSeq, final int count)
     {
         if (LOG.isInfoEnabled())
@@ -37,9 +32,6 @@ public final class EventLog
         }
     }
 
-    /**
-     * @param event that was received.
-     */
     public static void received(final EventView event)
     {
         if (!LOG.isInfoEnabled())

@@ -3,50 +3,45 @@ package io.lockstep.settlement;
 import java.util.List;
 
 /**
- * A store that takes events in order and keeps its own position. Called by one thread.
+ * Writes events, in order, to a store that also records the sink's position. Called by one thread.
  * <p>
- * Any exception but {@link SinkHaltedException} means "close, open, go on from the position that open returns".
+ * After any exception but {@link SinkHaltedException}, the caller closes the sink, reopens it, and resumes from the
+ * position that {@link #open()} returns.
  */
 public interface EventSink extends AutoCloseable
 {
-    /** Learns that events are durable: in order, on any thread, and not after the sink was closed. */
+    /** Notified when events become durable: in order, on any thread, and never after the sink has closed. */
     interface Listener
     {
-        /** For a caller that waits. */
+        /** For callers that block until the events are durable. */
         Listener NONE = (last, events) ->
         {
         };
 
-        /** So many more events are durable, up to this one. */
+        /** Reports that the next {@code events} events, ending with {@code last}, are durable. */
         void onDurable(SettlementEvent last, int events);
     }
 
-    /**
-     * @return short name, as in the status.
-     */
+    /** Returns the sink's name in the status page and in metrics. */
     String name();
 
     /**
-     * Connect, prepare what is missing, become the writer unless there is another, and read the position.
+     * Connects, creates missing topics or tables, and acquires the writer lease unless another bridge holds it.
      *
-     * @return what the store holds.
-     * @throws Exception when the store cannot be reached or refuses.
+     * @return the store's position.
      */
     SinkPosition open() throws Exception;
 
-    /**
-     * @return who writes to the store instead of this sink; null when this one does.
-     */
+    /** Returns the name of the bridge that holds the writer lease, or null if this sink holds it. */
     default String otherWriter()
     {
         return null;
     }
 
     /**
-     * Try again to become the writer, after {@link #otherWriter()} has named another.
+     * Tries again to acquire the writer lease while another bridge holds it.
      *
-     * @return what the store holds.
-     * @throws Exception when the store cannot be reached or refuses.
+     * @return the store's position.
      */
     default SinkPosition takeTurn() throws Exception
     {
@@ -54,10 +49,10 @@ public interface EventSink extends AutoCloseable
     }
 
     /**
-     * Make events durable. Returns when the store has acknowledged all of them.
+     * Writes events and blocks until the store has acknowledged all of them.
      *
-     * @param batch events in order, the first follows the position; not empty.
-     * @throws Exception when it is not known that all are durable.
+     * @param batch consecutive events that continue from the sink's position; not empty.
+     * @throws Exception when some events may not be durable.
      */
     void write(List<SettlementEvent> batch) throws Exception;
 
@@ -71,16 +66,14 @@ public interface EventSink extends AutoCloseable
         listener.onDurable(batch.get(batch.size() - 1), batch.size());
     }
 
-    /** Returns when all appended events are durable. */
+    /** Blocks until all appended events are durable. */
     default void flush() throws Exception
     {
     }
 
     /**
-     * A store that is cheaper with few large batches may ask for time in which events gather. It is not waited for when
-     * a batch was full, nor after a pause.
-     *
-     * @return least time from the begin of one batch to that of the next, nanoseconds.
+     * Returns the minimum time between the starts of two batches, for stores that are cheaper with fewer, larger
+     * batches. It does not apply after a full batch, and has already elapsed after an idle period.
      */
     default long batchIntervalNs()
     {
@@ -88,34 +81,29 @@ public interface EventSink extends AutoCloseable
     }
 
     /**
-     * Look after what was written, and go on being the writer. Called about once a second, whether or not there are
-     * events. While another bridge writes, only the answer counts.
+     * Checks the store's health and renews the writer lease. Called about once a second, even without events. On
+     * standby, it only returns the position.
      *
-     * @return position that the store will still hold after it has crashed: at most what it acknowledged.
-     * @throws Exception when the store may have lost what it acknowledged, or another has become the writer.
+     * @return the position that survives a crash of the store; never beyond the acknowledged position.
+     * @throws Exception when the store may have lost acknowledged writes, or another bridge has taken the lease.
      */
     SinkPosition check() throws Exception;
 
     /**
-     * Keep a record that an event was left out, in its place.
+     * Writes a durable marker in place of an event that the operator has chosen to skip.
      *
-     * @param event  that follows the position.
-     * @param reason of the operator.
-     * @throws Exception when it is not known that the record is durable.
+     * @param event the next event after the sink's position.
      */
     void skip(SettlementEvent event, String reason) throws Exception;
 
     /**
-     * Delete what the store holds, so that it is filled again. The sink is closed before and after.
+     * Deletes the store's contents for a rebuild. The sink is closed before and after the call.
      *
-     * @param what parts of it, or empty for all.
-     * @throws Exception when it is not known that they are deleted.
+     * @param what the topics to delete, or empty for everything.
      */
     void wipe(String what) throws Exception;
 
-    /**
-     * Let go of connections; may be opened again. Never blocks for long and never throws.
-     */
+    /** Closes the connections; the sink may be reopened. Never blocks for long and never throws. */
     @Override
     void close();
 }

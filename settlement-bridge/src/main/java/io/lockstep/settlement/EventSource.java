@@ -5,45 +5,31 @@ import io.lockstep.client.EventHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/**
- * Where events come from: the cluster, or a test.
- */
+/** Supplies the event stream: from the cluster, or from a test. */
 @FunctionalInterface
 public interface EventSource
 {
     /**
-     * Start a tail.
+     * Starts a tail after a checkpoint.
      *
-     * @param chainId    that the consumer's data belongs to, 0 when it has none.
-     * @param checkpoint of the last event held.
-     * @param handler    called from {@link Tail#poll(int)}.
-     * @return the tail.
-     * @throws Exception when it cannot be started.
+     * @param chainId the chain of the consumer's data, or 0 if it has none.
+     * @param handler called from {@link Tail#poll(int)}.
      */
     Tail open(long chainId, Checkpoint checkpoint, EventHandler handler) throws Exception;
 
-    /**
-     * @return a new strategy for one thread that polls tails of this source for as long as it lives.
-     */
+    /** Returns a new idle strategy, for the lifetime of one thread that polls this source. */
     default IdleStrategy newIdleStrategy()
     {
         return new SleepingMillisIdleStrategy(1);
     }
 
-    /**
-     * A running tail. Single-threaded.
-     */
+    /** A subscription to the event stream. Single-threaded. */
     interface Tail extends AutoCloseable
     {
-        /**
-         * @param limit most events to deliver.
-         * @return work done, 0 when there was none.
-         */
+        /** Delivers at most {@code limit} events, and returns the work count. */
         int poll(int limit);
 
-        /**
-         * @return node that is read from.
-         */
+        /** Returns the id of the node that is being read. */
         int currentNode();
 
         @Override

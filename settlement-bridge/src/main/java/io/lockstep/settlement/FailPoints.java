@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Has the process die at a named moment of its work, as by SIGKILL, to show that the stores stay whole. Asked for by
- * {@code -Dlockstep.bridge.die.at=POINT/COUNT}: when the point is reached for the so manieth time.
+ * Fault injection for crash tests. With {@code -Dlockstep.bridge.die.at=POINT/COUNT} the process halts, as if by
+ * SIGKILL, on the COUNT-th hit of the fail point POINT.
  */
 final class FailPoints
 {

@@ -9,9 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Drives {@link BalanceOperations} on a thread of its own. Whatever goes wrong, it is opened again.
- */
+/** Runs {@link BalanceOperations} on its own thread, and reopens it after any failure. */
 final class OperationsAgent extends Stoppable
 {
     private static final Logger LOG = LoggerFactory.getLogger(OperationsAgent.class);
@@ -23,9 +21,6 @@ final class OperationsAgent extends Stoppable
     private final Consumer<BalanceOperations.FailPoint> failPoints = FailPoints.fromProperty();
     private volatile long workedNs = System.nanoTime();
 
-    /**
-     * @param configuration with the key of a cashier.
-     */
     OperationsAgent(final SettlementConfiguration configuration)
     {
         super("operations");
@@ -42,7 +37,7 @@ final class OperationsAgent extends Stoppable
         return counts;
     }
 
-    /** Also grows while the thread hangs, which its state does not show. */
+    /** Returns the time since the last successful poll. Unlike the state, this reveals a hung thread. */
     long stalledNs()
     {
         return System.nanoTime() - workedNs;
@@ -67,7 +62,7 @@ final class OperationsAgent extends Stoppable
             }
             catch (final Exception | Error ex)
             {
-                // An Error, such as a codec's missing native library, would end the thread with its state RUNNING.
+                // An Error, such as a codec's missing native library, would kill the thread while its state is RUNNING.
                 onFailure(ex);
             }
         }

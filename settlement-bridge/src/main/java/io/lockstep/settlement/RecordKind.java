@@ -1,14 +1,14 @@
 package io.lockstep.settlement;
 
-/** Records that an operator keeps for a time of its own choice. */
+/** Classes of rows in the CQL store, each with its own retention period. */
 public enum RecordKind
 {
-    /** Orders, what happened to them, and trades. */
+    /** Orders, order events and trades. */
     TRADING,
-    /** Every change of a balance, deposits and withdrawals. */
+    /** Balance changes, deposits and withdrawals. */
     MONEY,
-    /** Candles, and statistics of accounts. */
+    /** Candles and account statistics. */
     STATISTICS,
-    /** Reference data, balances, and what the bridge itself needs: kept for ever. */
+    /** Reference data, balances and the bridge's control tables. They never expire. */
     STATE
 }

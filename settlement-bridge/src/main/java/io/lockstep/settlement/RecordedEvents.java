@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Events straight from the nodes' recording, for a sink that lacks older ones than the journal has. The other sink goes
- * on with the journal meanwhile. Single-threaded.
+ * Reads events directly from the nodes' archives, for a sink whose position is older than the journal's first event.
+ * The other sinks keep reading the journal. Single-threaded.
  */
 final class RecordedEvents implements AutoCloseable
 {
@@ -20,11 +20,7 @@ final class RecordedEvents implements AutoCloseable
     private final EventSource.Tail tail;
     private long chainId;
 
-    /**
-     * @param source of events.
-     * @param after  position of the last event that is not wanted.
-     * @throws Exception when no node can be read.
-     */
+    /** Starts with the first event after the given position. */
     RecordedEvents(final EventSource source, final SinkPosition after) throws Exception
     {
         chainId = after.chainId();
@@ -49,9 +45,7 @@ final class RecordedEvents implements AutoCloseable
         events.add(new SettlementEvent(eventSeq, endPosition, chainHash, chainId, bytes));
     }
 
-    /**
-     * @return the next event, or null when there is none yet.
-     */
+    /** Returns the next event, or null if none is available yet. */
     SettlementEvent next()
     {
         if (events.isEmpty())

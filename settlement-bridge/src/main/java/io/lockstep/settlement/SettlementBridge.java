@@ -21,11 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The bridge's process. One thread tails the cluster into the journal, one thread drives each sink, one thread sends
- * acknowledgements; they share volatile figures and the journal only.
+ * The bridge process. One thread tails the cluster into the journal, one thread runs each sink, and one thread sends
+ * settlement acks. They share only the journal and volatile status fields.
  * <p>
- * Exit codes: 0 after SIGTERM, 1 when it failed to start or a thread died, 2 for a bad command line or
- * configuration.
+ * Exit codes: 0 after SIGTERM, 1 when start-up fails or a thread dies, 2 for an invalid command line or configuration.
  */
 public final class SettlementBridge implements AutoCloseable
 {
@@ -44,10 +43,9 @@ public final class SettlementBridge implements AutoCloseable
     private final StatusServer statusServer;
 
     /**
-     * Start everything.
+     * Starts all threads.
      *
-     * @param configuration checked.
-     * @throws IOException when the HTTP port is taken, or another bridge has the journal.
+     * @throws IOException when the HTTP port is in use, or another bridge has locked the journal.
      */
     public SettlementBridge(final SettlementConfiguration configuration) throws IOException
     {
@@ -95,7 +93,7 @@ public final class SettlementBridge implements AutoCloseable
             tail::journalDamaged, configuration.batchMaxEvents());
     }
 
-    /** The ack sender's session is what tells whether the cluster has a leader. */
+    /** Infers from the ack sender's cluster session whether the cluster has a leader. */
     private static final class LeaderView
     {
         private volatile AckSender acks;
@@ -124,9 +122,9 @@ public final class SettlementBridge implements AutoCloseable
     }
 
     /**
-     * Run until told to stop.
+     * Runs until SIGTERM.
      *
-     * @param args the configuration file, --help, or --metrics for their list.
+     * @param args the configuration file, --help, or --metrics to list the metrics.
      */
     public static void main(final String[] args)
     {
@@ -165,7 +163,7 @@ public final class SettlementBridge implements AutoCloseable
                 Thread.currentThread().interrupt();
             }
             flushLog();
-            // The JVM would report the signal; a clean stop is a success.
+            // The JVM would exit with the signal's code, but a clean shutdown is a success.
             Runtime.getRuntime().halt(0);
         }, "shutdown"));
         try (SettlementBridge bridge = new SettlementBridge(configuration))
@@ -185,7 +183,7 @@ public final class SettlementBridge implements AutoCloseable
         }
     }
 
-    /** A process without one of its threads would look alive to its supervisor. Every store survives a crash. */
+    /** Halts the process, which would otherwise look alive to its supervisor. The sinks are crash-safe. */
     private static void onThreadDeath(final Thread thread, final Throwable failure, final CountDownLatch stop)
     {
         if (0 == stop.getCount())
@@ -212,21 +210,14 @@ public final class SettlementBridge implements AutoCloseable
         }
     }
 
-    /** What the two mains of this module share. */
+    /** Loads the configuration file named on the command line, for the bridge and for check-stores. */
     public static final class CommandLine
     {
         private CommandLine()
         {
         }
 
-        /**
-         * Read the command line; does not return when there is nothing to run.
-         *
-         * @param name    of the main class.
-         * @param purpose one line.
-         * @param args    of the process.
-         * @return the configuration.
-         */
+        /** Returns the configuration. Exits the process after --help or a usage error. */
         public static SettlementConfiguration configuration(
             final String name, final String purpose, final String[] args)
         {

@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What the bridge and the verifier are told: a properties file, checked whole before anything is opened. Immutable.
+ * The configuration of the bridge and its tools: a properties file, fully validated before anything is opened.
+ * Immutable.
  */
 public final class SettlementConfiguration
 {
-    /** Retention of balance.events and balance.operations where the operator has chosen none, ms. */
+    /** Default retention of balance.events and balance.operations: seven days. */
     public static final long KAFKA_RETENTION_DEFAULT_MS = 604_800_000;
 
-    /** All keys of the bridge. */
     static final Settings KEYS = new Settings();
 
     private static final Setting<String> HTTP_HOST =
@@ -123,7 +123,6 @@ public final class SettlementConfiguration
     private final StoreAccess kafkaAccess;
     private final StoreAccess cqlAccess;
 
-    /** Ways to prove a password to Kafka. */
     private enum SaslMechanism
     {
         SCRAM_SHA_512,
@@ -152,20 +151,11 @@ public final class SettlementConfiguration
         }
     }
 
-    /**
-     * @param file of properties.
-     * @return the configuration.
-     * @throws ConfigurationException when the file cannot be read, or a key is unknown, missing or out of its range.
-     */
     public static SettlementConfiguration load(final Path file)
     {
         return new SettlementConfiguration(() -> KEYS.read(file));
     }
 
-    /**
-     * @param properties to take the values from.
-     * @return the configuration.
-     */
     public static SettlementConfiguration of(final Properties properties)
     {
         return new SettlementConfiguration(() -> KEYS.of(properties));
@@ -188,7 +178,7 @@ public final class SettlementConfiguration
             Arrays.stream(own.split(",")).mapToInt(Integer::parseInt);
     }
 
-    /** What works, but should be looked at. */
+    /** Returns warnings about values that are accepted but probably unintended. */
     List<String> warnings()
     {
         final List<String> warnings = new ArrayList<>(values.warnings());
@@ -205,130 +195,89 @@ public final class SettlementConfiguration
         return values.get(setting).stream().map(Endpoint::toString).collect(Collectors.joining(","));
     }
 
-    /**
-     * @return address of the HTTP server.
-     */
     public String httpHost()
     {
         return values.get(HTTP_HOST);
     }
 
-    /**
-     * @return port of the HTTP server; 0 lets the system choose.
-     */
+    /** Returns the status server's port; 0 selects an ephemeral port. */
     public int httpPort()
     {
         return values.getInt(HTTP_PORT);
     }
 
-    /**
-     * @return ingress endpoints, {@code id=host:port,...}.
-     */
+    /** Returns the ingress endpoints as {@code id=host:port,...}. */
     public String clusterIngress()
     {
         return values.get(CLUSTER_INGRESS);
     }
 
-    /**
-     * @return archive control endpoints, {@code host:port,...}, in the order of node ids.
-     */
+    /** Returns the archive control endpoints as {@code host:port,...}, ordered by node id. */
     public String clusterArchives()
     {
         return list(CLUSTER_ARCHIVES);
     }
 
-    /**
-     * @return host or address of this process, to which the nodes send.
-     */
     public String clusterEgressHost()
     {
         return values.get(CLUSTER_EGRESS_HOST);
     }
 
-    /**
-     * @return file with the principal and its secret.
-     */
     public Path clusterKeyFile()
     {
         return values.get(CLUSTER_KEY_FILE);
     }
 
-    /**
-     * @return file with the principal that moves money, or null when balance.operations is not read.
-     */
+    /** Returns the cashier's key file, or null if the bridge does not consume balance.operations. */
     public Path operationsKeyFile()
     {
         return values.get(OPERATIONS_KEY_FILE);
     }
 
-    /**
-     * @return folder of the media driver.
-     */
     public String aeronDir()
     {
         return values.get(AERON_DIR).toString();
     }
 
-    /**
-     * @return folder of the journal.
-     */
     public Path journalDir()
     {
         return values.get(JOURNAL_DIR);
     }
 
-    /**
-     * @return brokers, {@code host:port,...}.
-     */
+    /** Returns the bootstrap brokers as {@code host:port,...}. */
     public String kafkaBootstrap()
     {
         return list(KAFKA_BOOTSTRAP);
     }
 
-    /**
-     * @return how to log on to Kafka.
-     */
     public StoreAccess kafkaAccess()
     {
         return kafkaAccess;
     }
 
-    /**
-     * @return Kafka's name of the way in which a password is proved.
-     */
+    /** Returns the SASL mechanism as Kafka spells it. */
     public String kafkaSaslMechanism()
     {
         return values.get(KAFKA_SASL_MECHANISM).name().replace('_', '-');
     }
 
-    /**
-     * @return how to log on to the CQL store.
-     */
     public StoreAccess cqlAccess()
     {
         return cqlAccess;
     }
 
-    /**
-     * @return replicas of each topic.
-     */
     public short kafkaReplication()
     {
         return (short)values.getInt(KAFKA_REPLICATION);
     }
 
-    /**
-     * @return retention of balance.events and balance.operations, ms; -1 is for ever.
-     */
+    /** Returns the retention of balance.events and balance.operations; -1 means for ever. */
     public long kafkaRetentionBalancesMs()
     {
         final long retentionMs = values.get(KAFKA_RETENTION_BALANCES_MS);
         return 0 == retentionMs ? KAFKA_RETENTION_DEFAULT_MS : retentionMs;
     }
 
-    /**
-     * @return contact points of the CQL store.
-     */
     public InetSocketAddress[] cqlContacts()
     {
         return values.get(CQL_CONTACT).stream()
@@ -336,101 +285,75 @@ public final class SettlementConfiguration
             .toArray(InetSocketAddress[]::new);
     }
 
-    /**
-     * @return the driver's local data centre.
-     */
     public String cqlDatacenter()
     {
         return values.get(CQL_DATACENTER);
     }
 
-    /**
-     * @return keyspace of all tables.
-     */
     public String cqlKeyspace()
     {
         return values.get(CQL_KEYSPACE);
     }
 
-    /**
-     * @return replication map of the keyspace, in CQL.
-     */
+    /** Returns the keyspace's replication as a CQL map literal. */
     public String cqlKeyspaceReplication()
     {
         return values.get(CQL_KEYSPACE_REPLICATION);
     }
 
-    /**
-     * @return more options of the keyspace, in CQL, or empty.
-     */
+    /** Returns further CREATE KEYSPACE options, or an empty string. */
     public String cqlKeyspaceOptions()
     {
         return values.get(CQL_KEYSPACE_OPTIONS);
     }
 
-    /**
-     * @return parts that the rows are divided into.
-     */
+    /** Returns the number of shards into which the rows are divided. */
     public int cqlRanges()
     {
         return values.getInt(CQL_RANGES);
     }
 
-    /**
-     * @param number of a part, from 1 on.
-     * @return whether this bridge is the one that should write it.
-     */
+    /** Returns whether this bridge is the preferred writer of a shard. Shards are numbered from 1. */
     public boolean isCqlRangeOwn(final int number)
     {
         return ownRanges().anyMatch((own) -> own == number);
     }
 
-    /**
-     * @param kind of records.
-     * @return how long they are kept, seconds; 0 for ever.
-     */
+    /** Returns the TTL of a kind of record; 0 means for ever. */
     public long cqlRetentionSeconds(final RecordKind kind)
     {
         return RecordKind.STATE == kind ? 0 : TimeUnit.DAYS.toSeconds(values.get(CQL_RETENTION.get(kind)));
     }
 
-    /**
-     * @return how many partitions share a request.
-     */
     public int cqlBatchPartitions()
     {
         return values.getInt(CQL_BATCH_PARTITIONS);
     }
 
-    /**
-     * @return least time from the begin of one batch to Kafka to that of the next, ms.
-     */
+    /** Returns the minimum time between the starts of two Kafka batches. */
     public long kafkaBatchIntervalMs()
     {
         return values.get(KAFKA_BATCH_INTERVAL_MS);
     }
 
-    /**
-     * @return least time from the begin of one batch to that of the next, ms.
-     */
+    /** Returns the minimum time between the starts of two batches of the backlog tables. */
     public long cqlBatchIntervalMs()
     {
         return values.get(CQL_BATCH_INTERVAL_MS);
     }
 
-    /** The least time between two batches of trades and balances. */
+    /** Returns the minimum time between the starts of two batches of trades and balances. */
     public long cqlTradesIntervalMs()
     {
         return values.get(CQL_TRADES_INTERVAL_MS);
     }
 
-    /** Unacknowledged requests for the tables behind trades and balances, at most. */
+    /** Returns the limit of in-flight requests for the backlog tables: all but trades and balances. */
     public int cqlMaxInFlight()
     {
         return values.getInt(CQL_MAX_IN_FLIGHT);
     }
 
-    /** The groups of tables that are not written. */
     public Set<TableGroup> cqlOmittedGroups()
     {
         final String words = values.get(CQL_TABLES_OMIT);
@@ -439,25 +362,17 @@ public final class SettlementConfiguration
         return groups;
     }
 
-    /**
-     * @return how long the store may keep in memory what it has acknowledged, ms.
-     */
+    /** Returns the store's commit log sync period: how long an acknowledged write may wait for its fsync. */
     public long cqlSyncPeriodMs()
     {
         return values.get(CQL_SYNC_MS);
     }
 
-    /**
-     * @return most events that a sink makes durable together.
-     */
     public int batchMaxEvents()
     {
         return values.getInt(BATCH_MAX_EVENTS);
     }
 
-    /**
-     * @return how long verify waits for the sinks to catch up, ms.
-     */
     public long verifyWaitMs()
     {
         return values.get(VERIFY_WAIT_MS);

@@ -3,25 +3,18 @@ package io.lockstep.settlement;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One event with its own copy of the bytes. Immutable by convention: nobody writes to the bytes.
+ * One event with its own copy of the encoded bytes, which must not be modified.
  *
- * @param eventSeq  gapless, from 1.
- * @param position  of the event stream after the event.
- * @param chainHash of the event, unsigned.
- * @param chainId   of the stream it belongs to, unsigned.
- * @param bytes     from the SBE message header to the chain hash.
- * @param buffer    over the bytes.
+ * @param eventSeq gapless, from 1.
+ * @param position the event stream's position after the event.
+ * @param chainHash unsigned.
+ * @param chainId unsigned id of the event stream.
+ * @param bytes from the SBE message header through the chain hash.
+ * @param buffer wraps the bytes.
  */
 public record SettlementEvent(
     long eventSeq, long position, long chainHash, long chainId, byte[] bytes, UnsafeBuffer buffer)
 {
-    /**
-     * @param eventSeq  gapless, from 1.
-     * @param position  of the event stream after the event.
-     * @param chainHash of the event, unsigned.
-     * @param chainId   of the stream it belongs to, unsigned.
-     * @param bytes     from the SBE message header to the chain hash.
-     */
     public SettlementEvent(
         final long eventSeq, final long position, final long chainHash, final long chainId, final byte[] bytes)
     {

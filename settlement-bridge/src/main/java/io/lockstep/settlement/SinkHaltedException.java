@@ -1,15 +1,10 @@
 package io.lockstep.settlement;
 
-/**
- * A sink met something that trying again cannot heal: a person must look. The sink stops; the others run on.
- */
+/** A failure that a retry cannot fix. The sink halts until an operator intervenes; the other sinks keep running. */
 public final class SinkHaltedException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message that says what was found and what was expected.
-     */
     public SinkHaltedException(final String message)
     {
         super(message);

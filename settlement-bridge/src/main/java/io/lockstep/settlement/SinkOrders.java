@@ -12,23 +12,23 @@ import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 
 /**
- * What an operator has asked of a sink. Each order is a file beside the journal: it holds when the bridge starts again,
- * and only who may write there can give one. Stateless.
+ * Operator commands for one sink. Each command is a file in the journal directory, so it survives a restart and file
+ * permissions control who may issue it.
  */
 final class SinkOrders
 {
-    /** What can be asked. */
+    /** The commands, each with the pattern that its file's content must match. */
     enum Order
     {
-        /** Write nothing until told to resume. */
+        /** Stop writing until RESUME. */
         PAUSE("(?s).*", "a reason"),
-        /** Go on after a pause, or after a halt whose cause is gone. */
+        /** Continue after a pause, or after a halt whose cause has been fixed. */
         RESUME("(?s).*", "anything"),
-        /** Empty the store, and fill it again from the recording. */
+        /** Wipe the store and refill it from the nodes' recording. */
         REBUILD("[a-z. ]*", "topics with a blank between them, or nothing"),
-        /** Write again what follows an event. */
+        /** Rewrite all events after a given eventSeq. */
         RESET("[0-9]{1,18}", "the number of an event"),
-        /** Leave out the event at which the sink has halted. */
+        /** Skip the event at which the sink has halted. */
         SKIP("[0-9]{1,18} .+", "the number of an event and a reason");
 
         private final String pattern;
@@ -64,9 +64,7 @@ final class SinkOrders
         Files.move(unfinished, file(order), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /**
-     * @return what was given with it, or null when it was not given. One that makes no sense is thrown away.
-     */
+    /** Returns the command's argument, or null if the command is not pending. A malformed command is deleted. */
     String read(final Order order)
     {
         try

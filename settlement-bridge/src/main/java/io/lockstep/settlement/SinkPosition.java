@@ -3,29 +3,21 @@ package io.lockstep.settlement;
 import io.lockstep.client.Checkpoint;
 
 /**
- * How far a store has come, as the store itself says.
+ * A sink's position in the event stream, as recorded in its store.
  *
- * @param chainId    of the stream it holds, unsigned; 0 when it holds nothing.
- * @param checkpoint of the last event that it holds with all before it; {@link Checkpoint#START} when it holds none.
+ * @param chainId unsigned id of the stored event stream; 0 for an empty store.
+ * @param checkpoint the last event up to which the store has no gap; {@link Checkpoint#START} for an empty store.
  */
 public record SinkPosition(long chainId, Checkpoint checkpoint)
 {
-    /** A store that holds nothing. */
     public static final SinkPosition EMPTY = new SinkPosition(0, Checkpoint.START);
 
-    /**
-     * @param event that the store now holds with all before it.
-     * @return its position.
-     */
     public static SinkPosition after(final SettlementEvent event)
     {
         return new SinkPosition(
             event.chainId(), new Checkpoint(event.eventSeq(), event.position(), event.chainHash()));
     }
 
-    /**
-     * @return sequence of the last event that the store holds.
-     */
     public long eventSeq()
     {
         return checkpoint.eventSeq();

@@ -21,46 +21,46 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Drives one sink: reads the journal from the sink's own position on, and writes batch by batch. After any failure it
- * opens the sink again, reads the position from the store and continues there.
+ * Runs one sink: reads the journal from the sink's position and writes it in batches. After a transient failure it
+ * reopens the sink and resumes from the position recorded in the store.
  */
 final class SinkRunner extends Stoppable
 {
-    /** What the runner does next. */
+    /** States of the runner's loop. */
     private enum Stage
     {
-        /** Not connected: open the store. */
+        /** Not connected; the next step opens the sink. */
         CLOSED,
-        /** Connected, but another bridge writes: ask now and then whether it is this one's turn. */
+        /** Another bridge holds the writer lease; the runner retries periodically to acquire it. */
         STANDING_BY,
-        /** At the end of the journal, or beyond it: wait for events. */
+        /** At or beyond the end of the journal, waiting for events. */
         WAITING,
-        /** Events are there: go to the next one. */
+        /** Positioning a reader at the next event. */
         SEEKING,
-        /** Write batch after batch. */
+        /** Writing batches from the journal. */
         FOLLOWING,
-        /** The journal begins too late: write batch after batch from the nodes' recording. */
+        /** Writing batches from the nodes' recording, because the journal starts after the sink's position. */
         REFILLING,
-        /** An operator has said so: write nothing. */
+        /** Paused by an operator. */
         PAUSED,
-        /** A person must look. */
+        /** Halted until an operator intervenes. */
         HALTED
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkRunner.class);
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Until the store has answered once it is most likely starting, so it is asked more often. */
+    /** Lower backoff limit until the first successful open, because the store is probably still starting. */
     private static final long MAX_FIRST_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long STANDBY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_GATHERING_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Events end the sleep. This bounds the delay of the periodic checks. */
+    /** New events wake the runner early, so this only bounds the delay of the periodic checks. */
     private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    /** How long the journal may show nothing although it was told of more, before it counts as damaged. */
+    /** How long an appended event may stay unreadable before the journal counts as corrupt. */
     private static final long HIDDEN_EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-    /** A journal that is being rebuilt may be behind the store for a while; then it is worth saying. */
+    /** How long the journal may lag the store, as during a journal rebuild, before the status reports it. */
     private static final long AHEAD_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long FIRST_EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MAX_REASON_LENGTH = 160;
@@ -79,39 +79,37 @@ final class SinkRunner extends Stoppable
     /** For {@link #onDurable}, which the sink may call on another thread. */
     private final EventView durableView = new EventView();
     private Stage stage = Stage.CLOSED;
-    /** The last event that was handed to the sink. The status has the last durable one. */
+    /** The last event passed to the sink. The last durable event is in {@link #status}. */
     private SinkPosition position;
     private EventJournal.Reader reader;
     private RecordedEvents recorded;
-    /** The event before which a batch had to end: one that is not known, or is to be skipped. */
+    /** The event that cut the last batch short, because its type is unknown or it is to be skipped. */
     private SettlementEvent heldBack;
     private boolean isChainProven;
-    /** One of several batches in flight was rejected: up to here each is awaited, to find which. */
+    /**
+     * After a rejection with several batches in flight, batches up to this eventSeq are flushed singly to isolate it.
+     */
     private long flushUntil;
-    /** A batch up to here was refused: its events are written one by one, to find the one that is. */
+    /** After a batch is rejected, events up to this eventSeq are written singly to isolate the cause. */
     private long oneByOneUntil;
-    /** A reset writes again the events after the first number, up to the second; 0 when there is no reset. */
+    /** A reset rewrites the events in (resetAfter, resetUntil]. Both are 0 when no reset is running. */
     private long resetAfter;
     private long resetUntil;
-    /** Number and reason of the event that an operator has said to skip, or null. */
+    /** The pending skip command as "eventSeq reason", or null. */
     private String skipOrder;
     private long ordersReadNs;
     private long openedNs;
     private long checkedNs;
     private long nextBatchNs;
-    /** Since when the journal has been behind the store, or has hidden an event; 0 while it does neither. */
+    /** When the journal was first seen to lag the store or to have an unreadable event; 0 while it is healthy. */
     private long suspectSinceNs;
     private long backoffNs = MIN_BACKOFF_NS;
     private String lastReason = "";
 
     /**
-     * @param sink           to drive.
-     * @param status         to tell.
-     * @param journal        to read.
-     * @param recording      for events that are no longer in the journal.
-     * @param orders         of the operator.
-     * @param journalDamaged told why the journal must be rebuilt.
-     * @param maxEvents      most events of a batch.
+     * @param recording supplies events that have been purged from the journal.
+     * @param journalDamaged called with the reason when the journal must be rebuilt.
+     * @param maxEvents maximum events per batch.
      */
     SinkRunner(
         final EventSink sink,
@@ -166,7 +164,7 @@ final class SinkRunner extends Stoppable
             {
                 if (0 != resetUntil)
                 {
-                    // It would fail again, so that the sink could never be resumed.
+                    // The reset would fail again on every resume.
                     orders.done(SinkOrders.Order.RESET);
                 }
                 halt("the nodes do not continue what the store holds: " + ex.getMessage());
@@ -202,7 +200,7 @@ final class SinkRunner extends Stoppable
         };
     }
 
-    /** Do what the operator has ordered since the last look. */
+    /** Executes pending operator commands, at most once a second. */
     private void obey() throws Exception
     {
         if (System.nanoTime() - ordersReadNs < CHECK_INTERVAL_NS)
@@ -242,7 +240,7 @@ final class SinkRunner extends Stoppable
         }
     }
 
-    /** What is emptied must be had again: nodes may have deleted old events. */
+    /** Guards a rebuild: the nodes may have purged old events, and then a wiped store could not be refilled. */
     private void requireFirstEvent() throws Exception
     {
         final long begunNs = System.nanoTime();
@@ -310,7 +308,10 @@ final class SinkRunner extends Stoppable
         return Stage.WAITING;
     }
 
-    /** A reset reads from event 1 on, because the hash of a later event is not known. It writes only what is wanted. */
+    /**
+     * Returns the start position. A reset reads from event 1, because the chain hash of its target event is unknown,
+     * and writes only the events after the target.
+     */
     private SinkPosition afterReset(final SinkPosition held)
     {
         final String reset = orders.read(SinkOrders.Order.RESET);
@@ -376,7 +377,7 @@ final class SinkRunner extends Stoppable
         sink.close();
     }
 
-    /** Close the readers: the journal's files cannot be deleted while a reader has them. */
+    /** Closes the readers, because an open reader keeps the journal's files from being deleted. */
     private Stage leave(final Stage to)
     {
         CloseHelper.quietCloseAll(reader, recorded);
@@ -399,9 +400,7 @@ final class SinkRunner extends Stoppable
         return text.length() <= MAX_REASON_LENGTH ? text : text.substring(0, MAX_REASON_LENGTH);
     }
 
-    /**
-     * Finds out whether the store has lost acknowledged rows. Later writes would succeed all the same.
-     */
+    /** Detects periodically that the store has lost acknowledged writes, which later writes would not reveal. */
     private void checkSink() throws Exception
     {
         if (System.nanoTime() - checkedNs > CHECK_INTERVAL_NS)
@@ -419,7 +418,7 @@ final class SinkRunner extends Stoppable
         }
     }
 
-    /** A rejection may be that of any batch in flight. */
+    /** A rejection may belong to any batch in flight. If there are earlier ones, this retries them one at a time. */
     private void requireNothingInFlight(final long lastEventSeq, final RuntimeException rejection)
     {
         if (!isFlushing() && status.position().eventSeq() < position.eventSeq())
@@ -430,7 +429,7 @@ final class SinkRunner extends Stoppable
         }
     }
 
-    /** A reset ends with its last batch, so that must be durable. */
+    /** Returns whether each batch must be durable before the next: during a reset, or to isolate a rejection. */
     private boolean isFlushing()
     {
         return 0 != resetUntil || position.eventSeq() < Math.max(flushUntil, oneByOneUntil);
@@ -541,7 +540,7 @@ final class SinkRunner extends Stoppable
         }
     }
 
-    /** @return false when there was nothing to write. */
+    /** Returns false if there was nothing to write. */
     private boolean writeBatch() throws Exception
     {
         if (batch.isEmpty())
@@ -597,9 +596,7 @@ final class SinkRunner extends Stoppable
         }
     }
 
-    /**
-     * An event that no sink may pass over, unless an operator has named it.
-     */
+    /** Skips the held-back event if the operator has named it. Otherwise its type is unknown, and the sink halts. */
     private boolean skip() throws Exception
     {
         final SettlementEvent event = heldBack;
@@ -632,7 +629,7 @@ final class SinkRunner extends Stoppable
     }
 
     /**
-     * A batch ends before an event that this version does not know, so that what comes before is written; then the
+     * Reads the next batch. It ends before an event of unknown type, so that all earlier events are written before the
      * sink halts.
      */
     private void fill(final Supplier<SettlementEvent> next)
@@ -668,8 +665,8 @@ final class SinkRunner extends Stoppable
     }
 
     /**
-     * The first event after the store's own last one must belong to the same chain and follow from its hash. The
-     * journal's checksum has been checked, so if it does not, the store holds another history.
+     * Checks that the first event continues the store's hash chain. The journal's checksums have already passed, so a
+     * mismatch means that the store holds a different history.
      */
     private void proveChain(final SettlementEvent first)
     {

@@ -6,27 +6,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * What a sink is doing, for the status page and for those who wait. Written by the sink's threads, read by any.
- */
+/** A sink's state, positions and counters. Written by the sink's threads; readable from any thread. */
 public final class SinkStatus
 {
-    /** Stages of a sink. */
+    /** The states that the status page reports. */
     public enum State
     {
-        /** Events go in as they come. */
+        /** Writing events as they arrive. */
         RUNNING,
-        /** The store is away or slow; tried again until it is back. */
+        /** The store is unavailable or slow; the sink retries indefinitely. */
         RETRYING,
-        /** Another bridge writes; this one takes over when that one ends. */
+        /** Another bridge holds the writer lease; this one takes over when the lease is free. */
         STANDBY,
-        /** An operator has said to write nothing. */
+        /** Paused by an operator. */
         PAUSED,
-        /** Stopped until a person has looked. */
+        /** Halted until an operator intervenes. */
         HALTED
     }
 
-    /** The store has no tables that are written ahead. */
+    /** Sentinel of {@link #tradesEventSeq()}: this sink does not write trades ahead of its other data. */
     public static final long NO_TRADES = -1;
 
     private volatile State state = State.RETRYING;
@@ -41,18 +39,14 @@ public final class SinkStatus
     private final AtomicLong batches = new AtomicLong();
 
     /**
-     * A writer thread enters or leaves its retry loop. The sink is not RUNNING while any thread retries.
-     *
-     * @param isRetrying true first, and false later.
+     * Records that a writer thread has entered (true) or left (false) its retry loop. The sink is not RUNNING while any
+     * thread retries.
      */
     public void writerRetries(final boolean isRetrying)
     {
         retryingWriters.addAndGet(isRetrying ? 1 : -1);
     }
 
-    /**
-     * The store works.
-     */
     public void running()
     {
         if (State.RUNNING != state && 0 == retryingWriters.get())
@@ -62,101 +56,68 @@ public final class SinkStatus
         }
     }
 
-    /**
-     * The store is away or slow.
-     *
-     * @param reason in words.
-     */
     public void retrying(final String reason)
     {
         error = reason;
         state = State.RETRYING;
     }
 
-    /**
-     * Another bridge writes.
-     *
-     * @param reason in words.
-     */
     public void standingBy(final String reason)
     {
         error = reason;
         state = State.STANDBY;
     }
 
-    /**
-     * An operator has said to write nothing.
-     *
-     * @param reason in words.
-     */
     public void paused(final String reason)
     {
         error = reason;
         state = State.PAUSED;
     }
 
-    /**
-     * The sink has stopped.
-     *
-     * @param reason in words.
-     */
     public void halted(final String reason)
     {
         error = reason;
         state = State.HALTED;
     }
 
-    /**
-     * @param value position that the store has acknowledged.
-     */
+    /** Sets the position that the store has acknowledged. */
     public void position(final SinkPosition value)
     {
         position = value;
     }
 
-    /**
-     * @param value         position that the store has acknowledged.
-     * @param clusterTimeNs of the event there.
-     */
+    /** Sets the acknowledged position, with the cluster timestamp of its event. */
     public void wrote(final SinkPosition value, final long clusterTimeNs)
     {
         eventTimeMs = TimeUnit.NANOSECONDS.toMillis(clusterTimeNs);
         position = value;
     }
 
-    /** The store has the trades and balances up to this event. */
+    /** Sets the last event whose trade and balances are stored. */
     public void trades(final long eventSeq)
     {
         tradesEventSeq = eventSeq;
     }
 
-    /** The last event whose trade and balances the store has, or {@link #NO_TRADES}. */
+    /** Returns the last event whose trade and balances are stored, or {@link #NO_TRADES}. */
     public long tradesEventSeq()
     {
         return tradesEventSeq;
     }
 
-    /**
-     * @return when the last event was made that was written, ms since 1970; 0 while none was.
-     */
+    /** Returns the epoch timestamp of the last written event, or 0 before the first write. */
     public long eventTimeMs()
     {
         return eventTimeMs;
     }
 
-    /**
-     * @return position that the store has acknowledged, or null while none was read yet.
-     */
+    /** Returns the position that the store has acknowledged, or null before the sink has first opened. */
     public SinkPosition position()
     {
         return position;
     }
 
-    /**
-     * The store has taken a batch, which ends at the position.
-     *
-     * @param events of the batch.
-     */
+    /** Counts a durable batch. Call {@link #wrote} first, because the batch's age is taken from there. */
     void stored(final int events)
     {
         storedEvents.addAndGet(events);
@@ -174,39 +135,29 @@ public final class SinkStatus
         return batches.get();
     }
 
-    /** Of the last event of each batch. */
+    /** Returns the histogram of event ages, sampled at the last event of each batch. */
     Histogram eventAges()
     {
         return eventAges;
     }
 
-    /**
-     * @param value position that survives a crash of the store.
-     */
     public void synced(final SinkPosition value)
     {
         synced = value;
     }
 
-    /**
-     * @return position that survives a crash of the store, or null while none was read yet.
-     */
+    /** Returns the position that survives a crash of the store, or null before the sink has first opened. */
     public SinkPosition synced()
     {
         return synced;
     }
 
-    /**
-     * @return the stage.
-     */
     public State state()
     {
         return state;
     }
 
-    /**
-     * @return why it is not running, or empty.
-     */
+    /** Returns the reason why the sink is not running, or an empty string. */
     public String error()
     {
         return error;

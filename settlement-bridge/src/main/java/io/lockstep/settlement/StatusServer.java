@@ -13,10 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * Liveness, readiness, status and metrics over HTTP, for people and supervisors. Reads volatile figures only; runs on
- * the server's own thread.
- */
+/** Serves /livez, /readyz, /status and /metrics. Handlers run on the server's thread and read only volatile fields. */
 final class StatusServer implements AutoCloseable
 {
     private static final int OK = 200;
@@ -31,14 +28,8 @@ final class StatusServer implements AutoCloseable
     private final OperationsAgent operations;
 
     /**
-     * @param host       address to bind.
-     * @param port       port to bind.
-     * @param tail       to report.
-     * @param sinks      to report.
-     * @param acks       to report.
-     * @param operations to report, or null when the bridge takes none.
-     * @param metrics    to report.
-     * @throws IOException when the port is taken.
+     * @param operations null when the bridge does not consume balance.operations.
+     * @throws IOException when the port is in use.
      */
     StatusServer(
         final String host,
@@ -77,9 +68,7 @@ final class StatusServer implements AutoCloseable
         server.stop(0);
     }
 
-    /**
-     * @return why the bridge is not ready, or null when it is.
-     */
+    /** Returns the reason why the bridge is not ready, or null if it is ready. */
     String notReady()
     {
         if (tail.isHalted())
@@ -177,10 +166,7 @@ final class StatusServer implements AutoCloseable
         return out.toString();
     }
 
-    /**
-     * @return how old the last event is that a store has, when there are later ones; 0 when there are none, -1 while it
-     *         is not known.
-     */
+    /** Returns the age of the store's last event: 0 when the sink has caught up, -1 if unknown. */
     private static long ageMs(final SinkStatus sink, final SinkPosition tail)
     {
         final SinkPosition held = sink.position();

@@ -3,9 +3,7 @@ package io.lockstep.settlement;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A loop on a thread of its own that can be told to end. Stopping and closing are thread safe.
- */
+/** A loop that runs on its own daemon thread until it is stopped. Any thread may stop or close it. */
 abstract class Stoppable implements Runnable, AutoCloseable
 {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(4);
@@ -36,7 +34,7 @@ abstract class Stoppable implements Runnable, AutoCloseable
     }
 
     /**
-     * Ask the loop to end. It is not interrupted: a batch that is under way may finish, and connections close cleanly.
+     * Asks the loop to end without interrupting it, so that a batch in flight can finish and connections close cleanly.
      */
     final void stop()
     {
@@ -58,11 +56,7 @@ abstract class Stoppable implements Runnable, AutoCloseable
         return thread.isAlive();
     }
 
-    /**
-     * Wait, but not longer than the loop lives.
-     *
-     * @param durationNs at most.
-     */
+    /** Sleeps for the duration, or until the loop is stopped. */
     final void pause(final long durationNs)
     {
         final long deadlineNs = System.nanoTime() + durationNs;
@@ -81,7 +75,7 @@ abstract class Stoppable implements Runnable, AutoCloseable
             thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(stoppedNs + PATIENCE_NS - System.nanoTime())));
             if (thread.isAlive())
             {
-                // It waits for a store that may never answer.
+                // The thread is blocked on a store that may never respond.
                 thread.interrupt();
                 thread.join(JOIN_TIMEOUT_MS);
             }

@@ -2,21 +2,21 @@ package io.lockstep.settlement;
 
 import java.util.Locale;
 
-/** Tables of the CQL store that are written, or omitted, together. */
+/** Groups of CQL tables that are written or omitted together. */
 public enum TableGroup
 {
     /** Trades and balances. They are written ahead of all others. */
     TRADES,
     /** Reference data and the bridge's progress. */
     REFERENCE,
-    /** Every change of a balance. */
+    /** Every balance change. */
     LEDGER,
     /** Orders, fills and money movements with their indexes, which the gateway reads. */
     HISTORY,
     /** Candles, statistics and the states of deposits and withdrawals. */
     STATISTICS;
 
-    /** The name in the configuration. */
+    /** Returns the group's name in {@code cql.tables.omit}. */
     public String word()
     {
         return name().toLowerCase(Locale.ROOT);

@@ -19,11 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
- * Reads the cluster's event stream into the journal. Owns the journal: only this thread appends, discards and purges.
+ * Copies the cluster's event stream into the journal. Only this thread appends to, discards or purges the journal.
  * <p>
- * It starts after the journal's last event. When the journal is empty, it starts after the lowest position of the
- * sinks. If the cluster does not know that position, it starts at event 1, which names the chain. If that fails too,
- * it halts.
+ * It resumes after the journal's last event or, if the journal is empty, after the lowest sink position. If the cluster
+ * cannot continue from there, it starts at event 1, which identifies the chain. If that fails too, it halts.
  */
 final class TailAgent extends Stoppable
 {
@@ -34,12 +33,12 @@ final class TailAgent extends Stoppable
     private static final long WAIT_FOR_SINKS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long WAIT_FOR_SINKS_STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** Where a tail begins. */
+    /** Start positions, in the order in which they are tried. */
     private enum Start
     {
         /** After the last event of the journal. */
         JOURNAL,
-        /** After the lowest event that a sink holds. */
+        /** After the lowest sink position. */
         SINKS,
         /** Before event 1. */
         BEGINNING
@@ -63,11 +62,7 @@ final class TailAgent extends Stoppable
     private volatile String error = "";
     private volatile boolean halted;
 
-    /**
-     * @param source  of events.
-     * @param journal to fill.
-     * @param sinks   whose lowest position the journal must reach back to.
-     */
+    /** @param sinks the journal keeps all events after the lowest of their positions. */
     TailAgent(final EventSource source, final EventJournal journal, final List<SinkStatus> sinks)
     {
         super("tail");
@@ -77,11 +72,7 @@ final class TailAgent extends Stoppable
         this.sinks = sinks;
     }
 
-    /**
-     * Ask for the journal to be thrown away and fetched again. Any thread.
-     *
-     * @param reason in words.
-     */
+    /** Requests that the journal be discarded and fetched again. Callable from any thread. */
     void journalDamaged(final String reason)
     {
         damage.compareAndSet(null, reason);
@@ -112,7 +103,7 @@ final class TailAgent extends Stoppable
         return lagMs;
     }
 
-    /** When the last event was made that was received, ms since 1970; 0 while none was. */
+    /** Returns the epoch timestamp of the last received event, or 0 before the first. */
     long eventTimeMs()
     {
         return eventTimeMs;
@@ -190,9 +181,7 @@ final class TailAgent extends Stoppable
         return lowestOfSinks();
     }
 
-    /**
-     * The position of a sink is not known while its store is away. After a while the tail starts at event 1 instead.
-     */
+    /** Waits for the sinks to open and report their positions. On timeout the tail starts at event 1 instead. */
     private SinkPosition lowestOfSinks()
     {
         final long deadlineNs = System.nanoTime() + WAIT_FOR_SINKS_NS;
@@ -205,19 +194,13 @@ final class TailAgent extends Stoppable
         return null == lowest ? SinkPosition.EMPTY : lowest;
     }
 
-    /**
-     * @param sinks to look at.
-     * @return the lowest position, or null when one is not known or they are of different chains.
-     */
+    /** Returns the lowest acknowledged position, or null if a position is unknown or the chains differ. */
     static SinkPosition lowest(final List<SinkStatus> sinks)
     {
         return lowest(sinks, SinkStatus::position);
     }
 
-    /**
-     * @param sinks to look at.
-     * @return the lowest position to which a sink may yet fall back, or null as above.
-     */
+    /** Like {@link #lowest(List)}, for the positions that survive a crash of the stores. */
     static SinkPosition lowestSynced(final List<SinkStatus> sinks)
     {
         return lowest(sinks, SinkStatus::synced);

@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 
 /**
- * The name by which the stores know who writes. It lies beside the journal, so a bridge that is started again has its
- * old name and need not wait for itself. The lock on it keeps a second bridge off the same journal.
+ * The bridge's name as a lease holder. It is stored in the journal directory, so a restarted bridge keeps its name and
+ * need not wait for its own lease to expire. A file lock keeps a second bridge off the same journal.
  */
 final class WriterIdentity implements AutoCloseable
 {
@@ -31,9 +31,9 @@ final class WriterIdentity implements AutoCloseable
     }
 
     /**
-     * @param directory of the journal; made when missing.
-     * @return the identity, locked until it is closed.
-     * @throws IOException when another process holds it, or the file cannot be written.
+     * Creates the directory if necessary, and locks the identity until it is closed.
+     *
+     * @throws IOException when another process holds the lock, or the file cannot be written.
      */
     static WriterIdentity open(final Path directory) throws IOException
     {
@@ -62,7 +62,7 @@ final class WriterIdentity implements AutoCloseable
         }
         catch (final OverlappingFileLockException ex)
         {
-            // Held by this process: the same answer as for another one.
+            // This process holds the lock already: report it like a lock of another process.
         }
         if (null == lock)
         {

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.check;
 
-/** A store answered, but not as required. The message names the expected and the actual value. */
+/** A store responded, but with the wrong result. The message names the expected and the actual value. */
 final class CheckFailedException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

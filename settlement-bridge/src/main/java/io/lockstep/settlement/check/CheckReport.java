@@ -55,7 +55,7 @@ final class CheckReport
         return run(name, probe, unreachable, "ERROR ");
     }
 
-    /** For a fact that this store, or this user's permissions, do not expose. It leaves the exit code alone. */
+    /** Reports a check that this store, or this user's permissions, do not allow. The exit code is unaffected. */
     void skip(final String name, final String reason)
     {
         skipped++;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
-/** The main class of check-stores. */
+/** The main class of check-stores, which tests an operator's Kafka and CQL servers for the features Lockstep needs. */
 public final class CheckStores
 {
     private static final String LOG_CONFIGURATION = "logback.configurationFile";
@@ -19,11 +19,6 @@ public final class CheckStores
     {
     }
 
-    /**
-     * Check the stores of a bridge configuration, then exit.
-     *
-     * @param args see --help.
-     */
     public static void main(final String[] args)
     {
         if (null == System.getProperty(LOG_CONFIGURATION))

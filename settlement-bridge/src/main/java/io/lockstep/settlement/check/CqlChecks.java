@@ -21,11 +21,11 @@ import java.util.TreeSet;
 
 import static io.lockstep.settlement.check.CheckReport.require;
 
-/** The CQL half of check-stores. Used for one run. */
+/** Runs the CQL checks of check-stores. An instance serves one run. */
 final class CqlChecks
 {
     private static final String COMMIT_LOG = "cql commit log";
-    /** Cassandra's table of settings, and ScyllaDB's. */
+    /** The settings tables of Cassandra and of ScyllaDB. */
     private static final List<String> SETTINGS_TABLES = List.of("system_views.settings", "system.config");
 
     private final SettlementConfiguration configuration;
@@ -55,7 +55,7 @@ final class CqlChecks
         }
         catch (final RuntimeException ex)
         {
-            // The store went away between two checks.
+            // The store became unavailable between two checks.
             report.connect("cql remaining checks", () ->
             {
                 throw ex;
@@ -147,7 +147,7 @@ final class CqlChecks
             }
             catch (final DriverException ignore)
             {
-                // The other store's table, or no permission to read it.
+                // The table exists only in the other database product, or this user may not read it.
             }
         }
         return values;

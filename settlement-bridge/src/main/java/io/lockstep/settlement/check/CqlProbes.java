@@ -36,7 +36,7 @@ final class CqlProbes
     private static final long BASE_MICROS = RowMapper.MUTABLE_BASE_MICROS;
     private static final int BATCH_BYTES = 40_000;
     private static final int BATCH_ROWS = 100;
-    /** Cassandra's count for a row of one text column, beside the text. */
+    /** Bytes that Cassandra adds per row of one text column when it computes a batch's size. */
     private static final int ROW_OVERHEAD_BYTES = 60;
     private static final int IN_KEYS = 100;
     /** More than ScyllaDB's query_tombstone_page_limit, after which it sends an empty page. */

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.admin.Admin;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** The Kafka half of check-stores: names the probes, and orders them by their dependencies. Used for one run. */
+/** Runs the Kafka checks of check-stores, in dependency order. An instance serves one run. */
 final class KafkaChecks
 {
     private final SettlementConfiguration configuration;

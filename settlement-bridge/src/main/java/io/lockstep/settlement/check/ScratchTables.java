@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A disposable copy of the schema. It lives in a keyspace of its own. The bridge's documented permissions do not allow
- * creating one, so for such a user it lives in the bridge's keyspace, with a prefix on each table. A shutdown hook may
- * call {@link #remove()} while another thread creates tables.
+ * A disposable copy of the schema in a keyspace of its own. The bridge's documented permissions do not allow creating a
+ * keyspace, so for such a user the copy uses prefixed tables in the bridge's keyspace. A shutdown hook may call {@link
+ * #remove()} while another thread creates tables.
  */
 final class ScratchTables
 {
@@ -43,7 +43,7 @@ final class ScratchTables
 
     synchronized String createKeyspace()
     {
-        // Registered first: a statement that times out may still be applied.
+        // Register the DROP first: a CREATE that times out may still be applied.
         drops.push("DROP KEYSPACE IF EXISTS " + runName);
         try
         {

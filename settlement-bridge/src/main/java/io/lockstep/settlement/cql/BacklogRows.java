@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The rows of all tables but settled_trades and balances, with the rows of history_progress that say since when each
- * group of them is whole. Used by one thread at a time.
+ * Produces the rows of the backlog tables (all but settled_trades and balances), and the history_progress rows that
+ * record from which event each table group is complete. Used by one thread at a time.
  */
 final class BacklogRows
 {
@@ -40,10 +40,9 @@ final class BacklogRows
     }
 
     /**
-     * Finds out since when each group is whole. The coverage of an omitted group stays at the present event. Those of
-     * orders and ledger exist only in a store that has omitted them once, because no release left them incomplete.
-     *
-     * @return the statements that record it.
+     * Loads each group's coverage, and returns the statements that record it. An omitted group's coverage does not
+     * advance beyond the current event. Orders and ledger have coverage rows only in a store that has omitted them at
+     * some time, because every release has written them completely.
      */
     List<Statement<?>> open(final StoreProgress progress, final long eventSeq)
     {
@@ -77,12 +76,12 @@ final class BacklogRows
         }
         else if (!range.isAll())
         {
-            // No common progress will be written for it, and readers look at the common row only.
+            // Readers use only the row for all shards, and nothing else updates that row for an omitted group.
             records.add(statements.bind(row.set("id", coverage.id())));
         }
     }
 
-    /** The coverage that all parts have, or null while one of them has not begun. */
+    /** Returns the coverage common to all shards, or null while a shard has not started. */
     List<Row> commonCoverage(final StoreProgress progress)
     {
         final List<Row> rows = new ArrayList<>();
@@ -93,7 +92,7 @@ final class BacklogRows
             {
                 rows.add(row);
             }
-            // A part that has never omitted orders or ledger has no row for them. The common one then stays behind.
+            // A shard that never omitted orders or ledger has no row for them; the common row then does not advance.
             else if (List.of(HistoryCoverage.HISTORY, HistoryCoverage.SUMS).contains(coverage.id()))
             {
                 return null;
@@ -112,7 +111,7 @@ final class BacklogRows
             rows, RowBatch.timeOf(view.wrap(last.buffer(), 0).header().clusterTimeNs()), Instant.now(), runner::send);
     }
 
-    /** The statements that carry the coverage over an event without rows. */
+    /** Returns the statements that advance the coverage past a skipped event. */
     List<Statement<?>> skip(final long eventSeq)
     {
         return coverages.stream().<Statement<?>>map((coverage) -> statements.bind(coverage.row(eventSeq))).toList();

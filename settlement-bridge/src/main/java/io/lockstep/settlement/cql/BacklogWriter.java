@@ -6,23 +6,23 @@ import io.lockstep.settlement.SettlementEvent;
 import java.util.List;
 
 /**
- * A thread that writes the batches of a backlog. Two batches overlap: the next is mapped and sent while the store still
- * works on the last. A batch's progress is sent when all its rows and the progress before it are acknowledged.
+ * The thread that drains an {@link EventBacklog} into the store. It pipelines two batches: the next is mapped and sent
+ * while the previous is in flight. A batch's progress row is sent only after its rows and the previous progress row are
+ * acknowledged.
  */
 final class BacklogWriter implements AutoCloseable
 {
     private static final long JOIN_TIMEOUT_MS = 5_000;
 
-    /** The statements of a batch. */
+    /** Turns batches of events into statements. */
     interface Target
     {
-        /** Sends the rows. */
         void sendRows(List<SettlementEvent> batch, StatementRunner runner) throws InterruptedException;
 
-        /** The rows up to this event are acknowledged. Returns the statement that says so. */
+        /** Returns the statement that records progress. Called once all rows up to {@code last} are acknowledged. */
         Statement<?> progress(SettlementEvent last);
 
-        /** That statement is acknowledged. Called on the driver's thread. */
+        /** Called on the driver's thread when the progress statement is acknowledged. */
         void onProgress(SettlementEvent last, int events);
     }
 
@@ -50,7 +50,7 @@ final class BacklogWriter implements AutoCloseable
         thread.start();
     }
 
-    /** For a target that reads the store: afterwards it holds the rows of all earlier batches. */
+    /** Blocks until all earlier batches are stored. A target calls this before it reads from the store. */
     void awaitEarlierRows()
     {
         try
@@ -103,7 +103,7 @@ final class BacklogWriter implements AutoCloseable
             () -> backlog.acknowledge(batch.events(), () -> target.onProgress(batch.last(), batch.events())));
     }
 
-    /** Abandons the backlog. The next opening of the sink goes on from the store's progress. */
+    /** Abandons the backlog. The sink resumes from the store's progress when it is reopened. */
     @Override
     public void close()
     {

@@ -30,14 +30,14 @@ import java.util.stream.Collectors;
  */
 public final class CqlSchema
 {
-    /** Version that this code writes. Added tables and columns do not change it. */
+    /** The schema version that this code writes. Adding tables or columns does not change it. */
     public static final int VERSION = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(CqlSchema.class);
     private static final String VERSION_TABLE = "schema_version";
-    /** Key of the row in schema_version that keeps other bridges out while the tables are dropped. */
+    /** Key of the schema_version row that locks other bridges out while a rebuild drops the tables. */
     private static final String DROPPING = "dropping";
-    /** Outlasts one DROP and its schema agreement. If the dropping bridge dies, the others take over after this. */
+    /** Longer than one DROP and its schema agreement. If the dropping bridge dies, its lock expires after this. */
     private static final long DROPPING_TTL_SECONDS = 4 * CqlSessions.DDL_TIMEOUT.toSeconds();
 
     private CqlSchema()
@@ -50,10 +50,7 @@ public final class CqlSchema
             options.strip()).strip();
     }
 
-    /**
-     * @param configuration with keyspace, replication and options.
-     * @return the statements that create the keyspace and then each table.
-     */
+    /** Returns the statements that create the keyspace and then each table. */
     public static List<String> statements(final SettlementConfiguration configuration)
     {
         try (InputStream in = CqlSchema.class.getResourceAsStream("/schema/trading.cql"))
@@ -72,21 +69,17 @@ public final class CqlSchema
         }
     }
 
-    /**
-     * @param configuration with the keyspace.
-     * @return all tables; schema_version is the first.
-     */
+    /** Returns all tables, with schema_version first. */
     public static List<TableDefinition> tables(final SettlementConfiguration configuration)
     {
         return statements(configuration).stream().skip(1).map(TableDefinition::parse).toList();
     }
 
     /**
-     * Bring the schema up to date on every live node.
+     * Brings the schema up to date on every live node.
      *
-     * @param session       connected.
-     * @param configuration with keyspace, replication and options.
-     * @throws SinkHaltedException when the keyspace has another version, too few replicas, or cannot hold a retention.
+     * @throws SinkHaltedException when the keyspace has another version or too few replicas, or the store does not
+     *     support a configured retention.
      */
     static void apply(final CqlSession session, final SettlementConfiguration configuration)
     {
@@ -113,7 +106,7 @@ public final class CqlSchema
         }
     }
 
-    /** Creates the keyspace too if it is missing, and returns the table's qualified name. */
+    /** Creates schema_version, and the keyspace if it is missing. Returns the table's qualified name. */
     static String createVersionTable(
         final CqlSession session, final SchemaChanges changes, final SettlementConfiguration configuration)
     {
@@ -171,7 +164,7 @@ public final class CqlSchema
         changes.awaitOnEveryNode(isComplete);
     }
 
-    /** ScyllaDB has no ADD IF NOT EXISTS. The loser of a race between two bridges fails, and opens again. */
+    /** ScyllaDB has no ADD IF NOT EXISTS. If two bridges race, the loser fails and reopens its sink. */
     private static void addColumns(
         final CqlSession session,
         final SchemaChanges changes,
@@ -195,11 +188,7 @@ public final class CqlSchema
         }
     }
 
-    /**
-     * @param session  connected.
-     * @param keyspace of the tables.
-     * @return each {@code table.column} that an upgrade has added; it is null in rows from before that upgrade.
-     */
+    /** Returns each {@code table.column} that an upgrade has added. Such a column is null in older rows. */
     public static Set<String> addedColumns(final CqlSession session, final String keyspace)
     {
         return versions(session, keyspace).keySet().stream()
@@ -223,11 +212,8 @@ public final class CqlSchema
     }
 
     /**
-     * Drop the bridge's tables. The keyspace stays, because dropping it would revoke the bridge's and the gateway's
-     * permissions. The progress goes before the rows, so an interrupted run never claims rows that are gone.
-     *
-     * @param session       connected.
-     * @param configuration with the keyspace.
+     * Drops the bridge's tables. The keyspace stays, because dropping it would revoke the bridge's and the gateway's
+     * permissions. Progress is dropped before data, so an interrupted run never claims rows that are gone.
      */
     static void dropTables(final CqlSession session, final SettlementConfiguration configuration)
     {
@@ -240,7 +226,7 @@ public final class CqlSchema
             }
             final List<TableDefinition> tables = tables(configuration);
             complete(session, changes, keyspace, tables.subList(0, 1));
-            // The file lists the writer's fence and the progress first.
+            // trading.cql lists the writer lease and the progress tables first.
             final List<String> names = new ArrayList<>(tables.stream().skip(1).map(TableDefinition::name).toList());
             names.add(VERSION_TABLE);
             for (final String name : names)
@@ -252,11 +238,7 @@ public final class CqlSchema
         }
     }
 
-    /**
-     * @param session       connected.
-     * @param configuration with the keyspace.
-     * @return false when the tables are gone, or are being dropped or created.
-     */
+    /** Returns false if the tables are missing, or are being dropped or created. */
     static boolean exists(final CqlSession session, final SettlementConfiguration configuration)
     {
         try
@@ -274,11 +256,7 @@ public final class CqlSchema
         }
     }
 
-    /**
-     * @param version  of the store's schema.
-     * @param keyspace of it.
-     * @throws SinkHaltedException when it is not the one that this code writes.
-     */
+    /** Halts the sink unless the store's schema version is {@link #VERSION}. */
     static void requireOwn(final int version, final String keyspace)
     {
         if (VERSION != version)

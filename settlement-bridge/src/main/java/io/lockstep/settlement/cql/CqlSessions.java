@@ -15,9 +15,7 @@ import io.lockstep.settlement.SettlementConfiguration;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Sessions with the settings that a settlement process needs. Stateless.
- */
+/** Opens CQL driver sessions with the bridge's timeouts, consistency levels, credentials and TLS settings. */
 public final class CqlSessions
 {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -28,10 +26,6 @@ public final class CqlSessions
     {
     }
 
-    /**
-     * @param configuration with the contact points.
-     * @return a connected session.
-     */
     public static CqlSession open(final SettlementConfiguration configuration)
     {
         final CqlSessionBuilder builder = CqlSession.builder()
@@ -42,13 +36,14 @@ public final class CqlSessions
                 .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
                 .withString(DefaultDriverOption.REQUEST_SERIAL_CONSISTENCY, "LOCAL_SERIAL")
                 .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, REQUEST_TIMEOUT)
-                // A store that is starting answers the first queries slowly, and each attempt begins anew.
+                // A starting store answers its first queries slowly, and a timeout restarts the whole handshake.
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, REQUEST_TIMEOUT)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, REQUEST_TIMEOUT)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, DDL_TIMEOUT)
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, DDL_TIMEOUT)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_INTERVAL, Duration.ofMillis(50))
-                // A paused node keeps its connections open: route around it at once, and then mark it down.
+                // A frozen node keeps its connections open. Speculative executions bypass it until heartbeats mark it
+                // down.
                 .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
                 .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 3)
                 .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(500))
@@ -62,7 +57,7 @@ public final class CqlSessions
                 .withInt(DefaultDriverOption.NETTY_ADMIN_SIZE, 1)
                 .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
                 .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                // Rows carry the time of their event, so no native clock need be loaded for microseconds.
+                // Rows carry explicit write timestamps, so the driver's native microsecond clock is not needed.
                 .withBoolean(DefaultDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true)
                 .withBoolean(DefaultDriverOption.REQUEST_WARN_IF_SET_KEYSPACE, false)
                 .build());
@@ -74,7 +69,7 @@ public final class CqlSessions
         }
         if (access.isEncrypted())
         {
-            // Hosts are known by the name or address that was configured, not by what DNS calls an address.
+            // Verify certificates against the configured host name or address, not against reverse DNS.
             builder.withSslEngineFactory(
                 new ProgrammaticSslEngineFactory(access.sslContext(), null, true, false));
         }
@@ -89,10 +84,8 @@ public final class CqlSessions
     }
 
     /**
-     * Cassandra also answers "unauthorized" when its own read of the permissions times out or lacks a quorum.
-     *
-     * @param failure of a statement.
-     * @return whether the store has rejected the statement itself, so that a retry cannot succeed.
+     * Returns whether the store rejected the statement itself, so that a retry cannot succeed. Cassandra also reports
+     * "unauthorized" when its permission lookup times out or lacks a quorum; that case is transient.
      */
     public static boolean isPermanent(final Throwable failure)
     {
@@ -100,7 +93,7 @@ public final class CqlSessions
             !(failure instanceof UnauthorizedException && failure.getMessage().startsWith("Unable to perform"));
     }
 
-    /** What the first node says, which the driver's own message has only at its end. */
+    /** Returns a node's root cause, which the driver's own message buries at its end. */
     private static String reason(final AllNodesFailedException failure)
     {
         Throwable reason = failure;

@@ -21,43 +21,42 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Writes events to the CQL store, once in effect: every row is a function of its event, with a key and a timestamp
- * taken from it, so writing it again changes nothing. When all rows of a batch are acknowledged, settlement_progress
- * says so.
+ * Writes events to the CQL store idempotently: each row's key, values and write timestamp derive from its event, so a
+ * rewrite changes nothing. settlement_progress advances once all rows of a batch are acknowledged.
  * <p>
- * Trades and balances are written first, by the caller's thread, with a progress of their own. Their events then join a
- * backlog, from which a second thread writes the other tables in larger batches. So indexes and statistics never delay
- * a trade, until the backlog is full.
+ * The caller's thread writes trades and balances first, with their own progress row. The events then enter a backlog,
+ * from which a second thread writes the other tables in larger batches. So indexes and statistics do not delay a trade
+ * unless the backlog is full.
  * <p>
- * A node that crashes may forget the last of what it acknowledged. So a second row of settlement_progress follows, a
- * few seconds behind, with what is on disk everywhere. When a node was down the sink is opened again, and goes on from
- * there. Called by one thread.
+ * A store node that crashes may lose writes that it acknowledged but had not fsynced. So another progress row trails a
+ * few seconds behind, at the position that every node has fsynced. After a node outage the sink reopens and resumes
+ * from that row. Called by one thread.
  */
 public final class CqlSink implements EventSink
 {
-    /** Moments at which a test may make the sink fail. */
+    /** Points at which a test can inject a failure. */
     public enum FailPoint
     {
-        /** All rows of a batch are durable, and the progress does not say so. */
+        /** All rows of a batch are durable, but its progress row is not written yet. */
         ROWS_DURABLE,
-        /** The progress says so, and nobody was told. */
+        /** The progress row is durable, but the listener has not been notified yet. */
         PROGRESS_DURABLE
     }
 
-    /** Key of tables with one row. */
+    /** Key of the main progress row, and of the row in single-row tables. */
     public static final String MAIN = "main";
 
-    /** Key of the progress that survives a crash of the store. */
+    /** Key of the progress row that survives a crash of the store. */
     public static final String SYNCED = "synced";
 
-    /** Key of the progress of settled_trades and balances. */
+    /** Key of the progress row of settled_trades and balances. */
     public static final String TRADES = "trades";
 
     private static final Logger LOG = LoggerFactory.getLogger(CqlSink.class);
     private static final int MAX_TRADE_REQUESTS = 128;
-    /** The bound of all shards together: about a minute at 1,000 orders/s. */
+    /** Shared among all shards; about one minute of events at 1,000 orders/s. */
     private static final long MAX_BACKLOG_BYTES = 32 << 20;
-    /** A store whose sync is late holds writes back, ScyllaDB after two periods; so after three the log is on disk. */
+    /** A store blocks writes when its fsync is late (ScyllaDB after two periods), so a write is on disk after three. */
     private static final long SYNC_PERIODS = 3;
 
     private final SettlementConfiguration configuration;
@@ -80,11 +79,7 @@ public final class CqlSink implements EventSink
     private volatile SinkPosition held;
     private volatile Listener listener;
 
-    /**
-     * @param configuration with the contact points and the keyspace.
-     * @param status        to tell when the store is slow or away.
-     * @param owner         name of this bridge, the same after it was started again.
-     */
+    /** Creates a sink for an unsharded store. */
     public CqlSink(final SettlementConfiguration configuration, final SinkStatus status, final String owner)
     {
         this(configuration, status, owner, KeyRange.ALL, (point) ->
@@ -93,11 +88,10 @@ public final class CqlSink implements EventSink
     }
 
     /**
-     * @param configuration with the contact points and the keyspace.
-     * @param status        to tell when the store is slow or away.
-     * @param owner         name of this bridge, the same after it was started again.
-     * @param range         of the rows that this sink writes.
-     * @param failPoints    called at each point; may throw.
+     * @param status updated when the store is slow or unavailable.
+     * @param owner this bridge's name as a lease holder; stable across restarts.
+     * @param range the shard that this sink writes.
+     * @param failPoints called at each fail point; may throw.
      */
     public CqlSink(
         final SettlementConfiguration configuration,
@@ -140,7 +134,7 @@ public final class CqlSink implements EventSink
     public SinkPosition takeTurn()
     {
         closeWriter();
-        // Before the position is read: a crash between the two would make it untrue.
+        // Start watching before the position is read, or a node crash in between would go undetected.
         nodes = new NodeWatch(session);
         otherWriter = fence.take(new SessionWriterRows(session, configuration.cqlKeyspace()));
         runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::isUnchanged);
@@ -192,7 +186,7 @@ public final class CqlSink implements EventSink
         public Statement<?> progress(final SettlementEvent last)
         {
             failPoints.accept(FailPoint.ROWS_DURABLE);
-            // Another bridge may have emptied the store meanwhile: then it must not say that it has all up to here.
+            // Another bridge may have wiped the store meanwhile; progress must then not claim the deleted rows.
             fence.renew();
             return progressStatement(range.rowId(MAIN), SinkPosition.after(last));
         }
@@ -206,11 +200,7 @@ public final class CqlSink implements EventSink
         }
     }
 
-    /**
-     * @param session  connected.
-     * @param keyspace of the tables.
-     * @return up to which event all rows have been acknowledged.
-     */
+    /** Returns the position up to which all rows are acknowledged. */
     public static SinkPosition position(final CqlSession session, final String keyspace)
     {
         return StoreProgress.position(PagedRows.one(session, SimpleStatement.newInstance(
@@ -240,7 +230,7 @@ public final class CqlSink implements EventSink
             backlog.requireSound();
             if (!hasChain)
             {
-                // Whose rows they are must be known before the first is there.
+                // Record the chain id before the first row, so that stored rows always belong to a known chain.
                 writeProgress(range.rowId(MAIN), new SinkPosition(batch.get(0).chainId(), Checkpoint.START));
                 hasChain = true;
             }
@@ -251,7 +241,7 @@ public final class CqlSink implements EventSink
             runner.await();
             status.trades(last.eventSeq());
             fence.renew();
-            // It is awaited with the next batch, or by the next check.
+            // The next batch or the next check awaits this write.
             runner.send(progressStatement(range.rowId(TRADES), SinkPosition.after(last)));
             backlog.put(batch);
         }
@@ -345,7 +335,7 @@ public final class CqlSink implements EventSink
         return synced.position();
     }
 
-    /** What all parts of the rows have. Readers look at this only. */
+    /** Writes the progress and coverage common to all shards. Readers use only these rows. */
     private void writeCommonProgress() throws InterruptedException
     {
         final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);

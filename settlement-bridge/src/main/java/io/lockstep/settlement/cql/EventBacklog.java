@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The events whose trades and balances are in the store, and whose other rows are not yet. A bounded queue from one
- * producer to one consumer, which takes batches and acknowledges them later. Its first failure ends it.
+ * A bounded queue of events whose trades and balances are stored, but whose other rows are not. One producer appends;
+ * one consumer takes batches and acknowledges them later. After the first failure the queue is unusable.
  */
 final class EventBacklog
 {
@@ -24,7 +24,7 @@ final class EventBacklog
     private boolean isFlushing;
     private Throwable failure;
 
-    /** A batch that is not full begins no sooner than the interval after the one before. */
+    /** @param intervalNs minimum time from the start of one batch to the start of the next, unless that is full. */
     EventBacklog(final long maxBytes, final int batchEvents, final long intervalNs)
     {
         this.maxBytes = maxBytes;
@@ -76,7 +76,7 @@ final class EventBacklog
         return removeBatch();
     }
 
-    /** A full batch, or an empty list. A smaller one gathers events until the store has acknowledged the last. */
+    /** Returns a full batch, or an empty list. A partial batch keeps growing until the previous one is acknowledged. */
     synchronized List<SettlementEvent> pollFull()
     {
         return isFull() ? removeBatch() : List.of();
@@ -105,7 +105,7 @@ final class EventBacklog
         return batch;
     }
 
-    /** Runs the report unless the backlog has ended, so that nothing is reported of a sink that was closed. */
+    /** Runs the callback unless the backlog has failed, so that a closed sink reports nothing. */
     synchronized void acknowledge(final int count, final Runnable report)
     {
         if (null == failure)
@@ -129,7 +129,7 @@ final class EventBacklog
         notifyAll();
     }
 
-    /** Throws the consumer's failure. */
+    /** Rethrows the consumer's failure, if any. */
     synchronized void requireSound()
     {
         if (failure instanceof RuntimeException ex)

@@ -6,8 +6,8 @@ import io.lockstep.settlement.SettlementEvent;
 import java.time.Instant;
 
 /**
- * Knows from which event on some tables are whole. A store that an earlier release has written to lacks the rows of
- * that time. Single-threaded.
+ * Tracks the first event from which a group of tables is complete. Earlier rows are missing if an older release wrote
+ * the store, or if the group was omitted. Single-threaded.
  */
 public final class HistoryCoverage
 {
@@ -15,9 +15,9 @@ public final class HistoryCoverage
     static final String HISTORY = CqlSink.MAIN;
     /** The tables of {@link Sums}. */
     public static final String SUMS = "sums";
-    /** The tables of {@link OrderRows}, and user_trades. Absent unless they were omitted once. */
+    /** The tables of {@link OrderRows}, and user_trades. The row exists only if they have ever been omitted. */
     public static final String ORDERS = "orders";
-    /** The table balance_ledger. Absent unless it was omitted once. */
+    /** The table balance_ledger. The row exists only if it has ever been omitted. */
     public static final String LEDGER = "ledger";
 
     private final EventView view = new EventView();
@@ -26,10 +26,6 @@ public final class HistoryCoverage
     private long sinceSeq;
     private Instant sinceAt;
 
-    /**
-     * @param id    of the tables that it is about.
-     * @param range of the rows that are written.
-     */
     HistoryCoverage(final String id, final KeyRange range)
     {
         this.id = id;
@@ -42,10 +38,9 @@ public final class HistoryCoverage
     }
 
     /**
-     * Find out who has written before.
+     * Continues the stored coverage if it reaches {@code eventSeq}; otherwise starts a new one after that event.
      *
-     * @param progress of the store.
-     * @param eventSeq last event that is not written again.
+     * @param eventSeq the sink's position.
      */
     void open(final StoreProgress progress, final long eventSeq)
     {
@@ -63,10 +58,8 @@ public final class HistoryCoverage
     }
 
     /**
-     * All that follows the event is written too. So the first one after the opening tells since when the tables are
-     * whole, and so does an earlier one that is written again.
-     *
-     * @param event the first of a batch.
+     * Notes the first event of a batch. Writing continues from it without gaps, so the coverage starts at the first
+     * event after opening, or at an earlier event that a reset rewrites.
      */
     void begin(final SettlementEvent event)
     {
@@ -77,13 +70,13 @@ public final class HistoryCoverage
         }
     }
 
-    /** What began later than this is whole. */
+    /** Returns the time after which the tables are complete. */
     Instant wholeAfter()
     {
         return 1 == sinceSeq ? Instant.MIN : sinceAt;
     }
 
-    /** The row that says so, once everything up to an event is written. */
+    /** Returns the history_progress row to write once all events up to {@code eventSeq} are stored. */
     Row row(final long eventSeq)
     {
         return row(range.rowId(id), sinceSeq, sinceAt, eventSeq);
@@ -91,7 +84,8 @@ public final class HistoryCoverage
 
     static Row row(final String id, final long sinceSeq, final Instant sinceAt, final long eventSeq)
     {
-        // After the rows of old events were written again, up to the last event, this must replace what it said before.
+        // A reset from event 1 ends at the same eventSeq as the partial coverage, so it needs a higher timestamp to
+        // win.
         final int rank = 1 == sinceSeq ? 1 : 0;
         return Row.of(Table.HISTORY_PROGRESS, RowMapper.MUTABLE_BASE_MICROS + eventSeq + rank)
             .set("id", id)

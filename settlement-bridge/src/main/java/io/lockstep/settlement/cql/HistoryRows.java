@@ -6,10 +6,13 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
-/** Rows of the tables that the gateway looks up old trades, deposits, withdrawals and orders in. Single-threaded. */
+/**
+ * Builds the rows of the tables in which the gateway looks up past trades, deposits, withdrawals and orders.
+ * Single-threaded.
+ */
 final class HistoryRows
 {
-    /** Instead of the arriving order's id in an auction, where no order arrives. */
+    /** The taker order id of an auction trade, which has no taker. */
     private static final long NO_TAKER = 0;
 
     private final RowBatch batch;
@@ -33,7 +36,7 @@ final class HistoryRows
             .set("settled_at", batch.time());
     }
 
-    /** What went between accounts and what was corrected is neither a deposit nor a withdrawal. */
+    /** Adds rows for deposits and withdrawals. Transfers between accounts and corrections are ignored. */
     void money(final BalanceChangedDecoder change)
     {
         switch (change.reason())
@@ -45,7 +48,7 @@ final class HistoryRows
             case WITHDRAWAL_RELEASE -> withdrawalEnd(change, LegType.WITHDRAWAL_RELEASE);
             default ->
             {
-                // In the ledger only.
+                // Other reasons appear only in balance_ledger.
             }
         }
     }
@@ -70,7 +73,7 @@ final class HistoryRows
             .set("created_at", batch.time());
     }
 
-    /** The newest order that an account gave this id in a market. */
+    /** Indexes an order by account, market and client order id. The newest order with that key wins. */
     void order(final long accountId, final String clientOrderId, final int instrumentId, final long orderId)
     {
         batch.latest(Table.ORDERS_BY_CLIENT_ID)

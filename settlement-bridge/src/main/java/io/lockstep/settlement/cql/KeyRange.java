@@ -1,18 +1,18 @@
 package io.lockstep.settlement.cql;
 
 /**
- * A part of all rows: those of some accounts, markets, orders and trades. Several bridges can write one part each. All
- * rows of an account are in one part, and all that a market has, so each keeps its order.
+ * One hash shard of the rows, so that several bridges can write in parallel. All rows of an account, or of a market,
+ * are in one shard, which preserves their order.
  *
- * @param number from 1 on.
- * @param count  of parts that the rows are divided into.
+ * @param number from 1.
+ * @param count total number of shards.
  */
 public record KeyRange(int number, int count)
 {
-    /** All rows. */
+    /** The only shard of an unsharded store. */
     public static final KeyRange ALL = new KeyRange(1, 1);
 
-    /** Spreads neighbouring ids. All bridges must agree, so this never changes. */
+    /** Hash multiplier that spreads consecutive ids. All bridges must agree on it, so it must never change. */
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
     private static final int SHIFT = 33;
 
@@ -31,10 +31,7 @@ public record KeyRange(int number, int count)
         return isAll() || (ownerId * MULTIPLIER >>> SHIFT) % count == number - 1;
     }
 
-    /**
-     * @param id of a row that is about all parts.
-     * @return id of the row that says the same of this one.
-     */
+    /** Returns the key of this shard's own version of a control row. */
     String rowId(final String id)
     {
         return isAll() ? id : id + " " + number + "/" + count;

@@ -26,11 +26,6 @@ public final class Keyspaces
     private final SchemaChanges changes;
     private final SettlementConfiguration configuration;
 
-    /**
-     * @param session       connected.
-     * @param changes       of the same session.
-     * @param configuration with replication, options and data centre.
-     */
     public Keyspaces(final CqlSession session, final SchemaChanges changes, final SettlementConfiguration configuration)
     {
         this.session = session;
@@ -38,10 +33,7 @@ public final class Keyspaces
         this.configuration = configuration;
     }
 
-    /**
-     * @param keyspace name.
-     * @return whether the node that takes the DDL has it.
-     */
+    /** Returns whether the keyspace exists on the node that coordinates DDL. */
     public boolean exists(final String keyspace)
     {
         return null != read(keyspace);
@@ -60,10 +52,9 @@ public final class Keyspaces
     }
 
     /**
-     * Needs CREATE on all keyspaces. Where the store rejects SimpleStrategy or the tablets option, this uses the
-     * nearest form with the same number of replicas.
+     * Creates a keyspace, which needs CREATE on all keyspaces. If the store rejects SimpleStrategy or the tablets
+     * option, this retries with the nearest form that has the same number of replicas.
      *
-     * @param keyspace name.
      * @return the statement that the store accepted.
      */
     public String create(final String keyspace)
@@ -103,7 +94,7 @@ public final class Keyspaces
         }
     }
 
-    /** ScyllaDB before 2025.4 has no lightweight transactions on tablets, and the writer's fence needs them. */
+    /** ScyllaDB before 2025.4 has no lightweight transactions on tablets, and {@link WriterFence} needs them. */
     private boolean hasTabletsWithoutLwt()
     {
         final Row node = PagedRows.one(session, local("SELECT * FROM system.local WHERE key = 'local'"));
@@ -116,11 +107,10 @@ public final class Keyspaces
     }
 
     /**
-     * More replicas than configured are fine: an administrator may have created the keyspace.
+     * Checks an existing keyspace. More replicas than configured are accepted: an administrator may have created it.
      *
-     * @param keyspace that exists.
-     * @return its replicas in the local data centre.
-     * @throws SinkHaltedException when it is less durable than the configuration says.
+     * @return the replication factor in the local data centre.
+     * @throws SinkHaltedException when the keyspace is less durable than configured.
      */
     public int requireConfiguredDurability(final String keyspace)
     {

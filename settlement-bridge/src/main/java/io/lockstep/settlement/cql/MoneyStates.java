@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Deposits and withdrawals with their state. The event that ends a withdrawal names the transfer, not the event that
- * held the money, so that one is looked up: in the batch, else in the store. Single-threaded.
+ * Builds the rows of deposits_and_withdrawals. The event that settles or releases a withdrawal names only the transfer
+ * id, so its hold is looked up: first in the batch, then in the store. Single-threaded.
  */
 final class MoneyStates
 {
@@ -27,7 +27,7 @@ final class MoneyStates
 
     private record End(RowKey transfer, String state, long eventSeq, Instant time)
     {
-        /** An id may be used again, after a week at the earliest. */
+        /** Returns the latest hold before this event. A transfer id can be reused after a week. */
         private Row newestOf(final List<Row> holds)
         {
             Row newest = null;
@@ -62,7 +62,7 @@ final class MoneyStates
         ends.clear();
     }
 
-    /** Events that are neither a deposit nor a withdrawal are left out. */
+    /** Ignores balance changes that are neither deposits nor withdrawals. */
     void changed(final BalanceChangedDecoder change)
     {
         if (!range.contains(change.accountId()))
@@ -87,7 +87,7 @@ final class MoneyStates
             case WITHDRAWAL_RELEASE -> endHeld(change, "RELEASED");
             default ->
             {
-                // In the ledger only.
+                // Other reasons appear only in balance_ledger.
             }
         }
     }
@@ -123,7 +123,7 @@ final class MoneyStates
         return RowKey.of(Table.WITHDRAWAL_HOLDS, hold.get("user_id"), hold.get("transfer_id"));
     }
 
-    /** Rows that the batch has changed. A withdrawal whose begin the store does not know has none. */
+    /** Returns the rows that the batch changed. A withdrawal whose hold is not in the store yields no row. */
     Collection<Row> finish()
     {
         store.read(ends.stream().filter((end) -> null == end.newestOf(holds.getOrDefault(end.transfer, List.of())))

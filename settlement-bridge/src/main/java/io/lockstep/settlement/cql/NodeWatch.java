@@ -18,10 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Notices that a node of the store was down, for however short a time and whether or not anybody wrote. A node that
- * syncs its commit log now and then forgets the last of what it acknowledged when it crashes, and nothing but its next
- * start tells. Every start has a new generation, so what is compared is which nodes are up, and their generations.
- * Thread-safe.
+ * Detects that a store node has restarted, however briefly and whether or not anything was being written. A node with
+ * periodic commit log sync loses its last acknowledged writes in a crash, and only the restart reveals this. Each start
+ * has a new gossip generation, so this compares the live nodes and their generations. Thread-safe.
  */
 final class NodeWatch
 {
@@ -36,8 +35,9 @@ final class NodeWatch
     private long unchangedUntilNs;
 
     /**
-     * @param session just opened; nothing must have been read from it that a later crash would make untrue.
-     * @throws DriverException when a node does not answer.
+     * Records the current generations. Call this before reading any position that a node crash could invalidate.
+     *
+     * @throws DriverException when a node does not respond.
      */
     NodeWatch(final CqlSession session)
     {
@@ -46,17 +46,16 @@ final class NodeWatch
         this.name = UUID.nameUUIDFromBytes(atOpen.toString().getBytes(StandardCharsets.US_ASCII)).toString();
     }
 
-    /**
-     * @return name of the nodes that were up, and of their generations: another one when any was down since.
-     */
+    /** Returns a fingerprint of the live nodes and their generations at construction. Any restart changes it. */
     String name()
     {
         return name;
     }
 
     /**
-     * @return false when it cannot be told now, because a node does not answer.
-     * @throws IllegalStateException when a node went away, or came, or both since the session was opened.
+     * Returns true if no node has changed, or false if that is unknown because a node does not respond.
+     *
+     * @throws IllegalStateException when a node has gone down, come up or restarted since construction.
      */
     synchronized boolean isUnchanged()
     {
@@ -65,7 +64,7 @@ final class NodeWatch
             probeNs = System.nanoTime();
             probe = ask();
         }
-        // The other replicas take writes meanwhile, so the writer waits for a slow node only once.
+        // The other replicas still accept writes, so the writer blocks on a slow node only once.
         if (isSlow && !probe.values().stream().allMatch(CompletableFuture::isDone))
         {
             return false;
@@ -94,7 +93,7 @@ final class NodeWatch
         return true;
     }
 
-    /** When the nodes were asked for the last time that all answered, as {@link System#nanoTime()}. */
+    /** Returns the {@link System#nanoTime()} at which the last probe that all nodes answered was sent. */
     synchronized long unchangedUntilNs()
     {
         return unchangedUntilNs;

@@ -20,8 +20,8 @@ import io.lockstep.sbe.event.TradeDecoder;
 import java.util.List;
 
 /**
- * Rows of orders and of their history. An event says what changed; what it does not say stays as it was in the row of
- * the order and is left out of the row of its history. Single-threaded.
+ * Builds the rows of orders and order_history as stateless patches. A column that an event does not carry is left
+ * unset: it keeps its value in orders and is null in order_history. Single-threaded.
  */
 final class OrderRows
 {
@@ -67,7 +67,7 @@ final class OrderRows
         names.order(order.accountId(), clientOrderId, order.instrumentId(), order.orderId());
     }
 
-    /** It has no hold yet. Its row is written again when its turn comes. */
+    /** A pending order of an order list has no hold yet. Its row is rewritten when the order is activated. */
     void pending(final OrderPendingDecoder order)
     {
         final Row current = order(order.orderId());
@@ -106,7 +106,7 @@ final class OrderRows
             .set("created_at", batch.time());
     }
 
-    /** Told again when it begins to follow: the row is written over. */
+    /** Records a trailing stop. A second event overwrites the row when trailing starts. */
     void following(final OrderFollowingDecoder order)
     {
         batch.mutable(Table.TRAILING_STOPS, order.orderId(), 0)
@@ -127,7 +127,7 @@ final class OrderRows
             .set("order_type", batch.word(order.orderType()))
             .set("stop_price", order.stopPrice())
             .set("last_price", order.lastPrice());
-        // What waited has not been filled.
+        // An untriggered stop has no fills.
         begin(history, OrderStatus.NEW);
         order(order.orderId())
             .set("status", OrderStatus.NEW.name())
@@ -135,7 +135,7 @@ final class OrderRows
             .set("triggered_at_ns", batch.timeNs());
     }
 
-    /** The amount of earlier fills is not in the event; their quantity follows from what is. */
+    /** The event lacks the cumulative quote amount; the cumulative quantity is derived from the leaves quantity. */
     void reduced(final OrderReducedDecoder order)
     {
         final long cumQuantity = order.quantity() - order.leavesQuantity();
@@ -168,7 +168,7 @@ final class OrderRows
         order(order.orderId()).set("price", order.price());
     }
 
-    /** One report of the account, two orders: the old one's end and the new one's beginning. */
+    /** Closes the old order and opens the new one. Both history rows share one account sequence number. */
     void replaced(final OrderReplacedDecoder order)
     {
         final Row oldHistory = history(order.accountId(), order.accountSeq(), order.replacedOrderId(), "CLOSED")
@@ -219,7 +219,7 @@ final class OrderRows
         }
     }
 
-    /** The fill itself is a row of user_trades. */
+    /** Updates the order only; the fill itself is a row of user_trades. */
     void filled(final TradeDecoder trade, final Side side)
     {
         final boolean buyer = Side.BUY == side;

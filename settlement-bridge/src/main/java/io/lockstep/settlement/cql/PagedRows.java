@@ -23,11 +23,7 @@ public final class PagedRows
     {
     }
 
-    /**
-     * @param session connected.
-     * @param query   a SELECT.
-     * @return the first row, or null when no page has one.
-     */
+    /** Returns the first row, or null if every page is empty. */
     public static Row one(final CqlSession session, final Statement<?> query)
     {
         AsyncResultSet page = await(session.executeAsync(query));
@@ -38,11 +34,7 @@ public final class PagedRows
         return page.one();
     }
 
-    /**
-     * @param session connected.
-     * @param query   a SELECT with few rows.
-     * @return the rows of all pages.
-     */
+    /** Returns the rows of all pages. Use this only for small results. */
     public static List<Row> all(final CqlSession session, final Statement<?> query)
     {
         final List<Row> rows = new ArrayList<>();
@@ -50,10 +42,7 @@ public final class PagedRows
         return rows;
     }
 
-    /**
-     * @param firstPage as returned by {@code executeAsync}.
-     * @param consumer  called on this thread for each row of each page.
-     */
+    /** Passes each row of each page to the consumer, on the calling thread. */
     public static void forEach(final CompletionStage<AsyncResultSet> firstPage, final Consumer<Row> consumer)
     {
         AsyncResultSet page = await(firstPage);
@@ -65,12 +54,7 @@ public final class PagedRows
         }
     }
 
-    /**
-     * For a caller that retries single pages by their paging state.
-     *
-     * @param page requested.
-     * @return the page, which may be empty and still have a successor.
-     */
+    /** Awaits a single page, for callers that retry by paging state. An empty page may still have a successor. */
     public static AsyncResultSet await(final CompletionStage<AsyncResultSet> page)
     {
         try

@@ -8,7 +8,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 
-/** Rows of assets, instruments, accounts and fees. Single-threaded. */
+/** Builds the rows of assets, instruments, accounts and fees. Single-threaded. */
 final class ReferenceRows
 {
     private static final int INSTRUMENTS_OWN_GROUP = 0;

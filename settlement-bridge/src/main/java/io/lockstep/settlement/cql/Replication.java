@@ -37,7 +37,7 @@ record Replication(Map<String, String> options)
         final String value = options.getOrDefault(datacenter, options.getOrDefault(FACTOR, "0")).strip();
         if (value.startsWith("["))
         {
-            // ScyllaDB's list of racks, with one replica in each.
+            // ScyllaDB lists racks, with one replica in each.
             return value.matches("\\[\\s*]") ? 0 : value.split(",").length;
         }
         // Cassandra writes 3/1 for three replicas of which one is transient and keeps no data.
@@ -46,7 +46,7 @@ record Replication(Map<String, String> options)
             Integer.parseInt(counts[0]) - (counts.length > 1 ? Integer.parseInt(counts[1]) : 0) : 0;
     }
 
-    /** The local data centre needs a replica in any case, because all queries are LOCAL_QUORUM. */
+    /** The local data centre always needs at least one replica, because all queries use LOCAL_QUORUM. */
     Map<String, Integer> replicasByDatacenter(final String localDatacenter)
     {
         final Map<String, Integer> replicas = new TreeMap<>();

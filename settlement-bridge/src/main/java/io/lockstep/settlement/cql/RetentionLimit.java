@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rejects a retention that the store cannot represent. Cassandra 4, and Cassandra 5 in its default storage
- * compatibility mode, keep expiry times in 32 bits. ScyllaDB has no such limit, so the store is asked.
+ * Rejects a retention whose TTL the store cannot represent. Cassandra 4, and Cassandra 5 in its default storage
+ * compatibility mode, keep expiry times in 32 bits. ScyllaDB has no such limit, so the store is probed.
  */
 public final class RetentionLimit
 {
@@ -57,10 +57,10 @@ public final class RetentionLimit
     }
 
     /**
-     * @param session       connected.
-     * @param versionTable  qualified name of schema_version; it gets a tombstone and no row.
-     * @param configuration with the retentions.
-     * @throws ConfigurationException when the store rejects one.
+     * Probes the store with each configured TTL.
+     *
+     * @param versionTable qualified name of schema_version; the probe leaves a tombstone in it, but no row.
+     * @throws ConfigurationException when the store rejects a TTL.
      */
     public static void require(
         final CqlSession session, final String versionTable, final SettlementConfiguration configuration)

@@ -4,23 +4,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A row to write.
+ * A row to be written.
  *
- * @param table           that it goes to.
- * @param timestampMicros of all its cells.
- * @param values          by column; null leaves the column as it is. Mutable until it is written.
+ * @param timestampMicros the write timestamp of all its cells.
+ * @param values in column order; null leaves a column unset. Mutable until the row is written.
  */
 public record Row(Table table, long timestampMicros, Object[] values)
 {
-    /** Of each value, beside itself: its timestamp and its place. */
+    /** Estimated overhead per cell: its timestamp and column position. */
     private static final int CELL_BYTES = 20;
     private static final int MAX_BYTES_PER_CHAR = 3;
 
-    /**
-     * @param table           that it goes to.
-     * @param timestampMicros of all its cells.
-     * @return an empty row.
-     */
     static Row of(final Table table, final long timestampMicros)
     {
         return new Row(table, timestampMicros, new Object[table.columns().size()]);
@@ -32,32 +26,24 @@ public record Row(Table table, long timestampMicros, Object[] values)
         return this;
     }
 
-    /**
-     * @param column name.
-     * @return its value, or null.
-     */
     public Object get(final String column)
     {
         return values[table.indexOf(column)];
     }
 
-    /** The account, market, order or trade that it is about. */
+    /** Returns the sharding key: the id of the row's account, market, order or trade. */
     long ownerId()
     {
         return ((Number)values[Table.FILLED_BUCKETS == table ? 1 : 0]).longValue();
     }
 
-    /**
-     * @return what tells it from all other rows.
-     */
+    /** Returns the primary key. */
     RowKey key()
     {
         return RowKey.of(table, Arrays.copyOf(values, table.primaryKeyColumns()));
     }
 
-    /**
-     * @return what the store counts it for, or a little more.
-     */
+    /** Returns an upper estimate of the row's contribution to the store's batch size limit. */
     int sizeBytes()
     {
         int size = 0;
@@ -72,9 +58,7 @@ public record Row(Table table, long timestampMicros, Object[] values)
         return size;
     }
 
-    /**
-     * @return what tells its partition from all others; tables with equal partition keys share a mutation.
-     */
+    /** Returns the partition's identity. Tables with equal partition keys share one mutation in the store. */
     List<Object> partition()
     {
         return switch (table.partitionKeyColumns())

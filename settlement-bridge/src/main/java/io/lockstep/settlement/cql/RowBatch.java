@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The rows of one batch of events: those of immutable tables one by one, of mutable tables the last state each.
- * Single-threaded, used again.
+ * Collects the rows of one batch of events. Updates of the same mutable row are merged into one write. Single-threaded
+ * and reused.
  */
 final class RowBatch
 {
-    /** ScyllaDB refuses timestamps more than three days ahead of its clock. */
+    /** ScyllaDB rejects write timestamps more than three days ahead of its clock. */
     private static final long MAX_AHEAD_MS = TimeUnit.DAYS.toMillis(2);
 
     private final LongSupplier wallClockMs;
@@ -47,7 +47,7 @@ final class RowBatch
         latestMicros = TimeUnit.MILLISECONDS.toMicros(wallClockMs.getAsLong() + MAX_AHEAD_MS);
     }
 
-    /** All that follows belongs to this event. */
+    /** Starts an event: rows added from now on carry its sequence number and time. */
     void begin(final EventHeaderDecoder header)
     {
         eventSeq = header.eventSeq();
@@ -76,7 +76,7 @@ final class RowBatch
         return Instant.ofEpochSecond(0, timeNs);
     }
 
-    /** A row that no other event writes. */
+    /** Adds an immutable row, which no other event writes. */
     Row add(final Table table)
     {
         final Row row = Row.of(table, immutableMicros);
@@ -85,8 +85,8 @@ final class RowBatch
     }
 
     /**
-     * A row that later events write again, with this event's timestamp; what an earlier event of the batch set stays,
-     * as it would if both had been written.
+     * Updates a mutable row with this event's timestamp. Columns set by earlier events of the batch are kept, as if
+     * both writes had reached the store.
      */
     Row mutable(final Table table, final long firstKey, final long secondKey)
     {
@@ -99,7 +99,7 @@ final class RowBatch
         return fresh.set("event_seq", eventSeq).set("updated_at", time);
     }
 
-    /** A row that later events write again as a whole. */
+    /** Adds a row that later events overwrite completely. */
     Row latest(final Table table)
     {
         final Row row = Row.of(table, RowMapper.MUTABLE_BASE_MICROS + eventSeq);
@@ -107,7 +107,7 @@ final class RowBatch
         return row;
     }
 
-    /** Note that a partition has rows: once in a batch is enough, for this row is always the same. */
+    /** Records in filled_buckets that a partition has rows. That row never varies, so once per batch is enough. */
     void fill(final Table table, final long ownerId, final long bucket)
     {
         filledBuckets.computeIfAbsent(new Key(table, ownerId, bucket), (key) ->
@@ -119,8 +119,8 @@ final class RowBatch
     }
 
     /**
-     * Note that an account's reports have come to a new partition. Readers need to know the last one when the first
-     * have expired.
+     * Records that an account's history has reached a new bucket. Readers need this to find the last bucket once the
+     * first ones have expired.
      */
     void fillTimeline(final long accountId, final long accountSeq)
     {
@@ -130,7 +130,7 @@ final class RowBatch
         }
     }
 
-    /** After the last event. */
+    /** Returns all rows. Call this after the batch's last event. */
     List<Row> finish()
     {
         rows.addAll(filledBuckets.values());
@@ -138,7 +138,7 @@ final class RowBatch
         return rows;
     }
 
-    /** A value that this version has no name for must not be stored as if it had. */
+    /** Returns an enum's name for a text column. An unknown value halts the sink, so that no placeholder is stored. */
     String word(final Enum<?> value)
     {
         final String name = value.name();

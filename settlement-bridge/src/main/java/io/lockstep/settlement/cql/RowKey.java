@@ -2,12 +2,7 @@ package io.lockstep.settlement.cql;
 
 import java.util.List;
 
-/**
- * A primary key, or the first columns of one.
- *
- * @param table  that it is of.
- * @param values of the columns, none null.
- */
+/** A primary key, or a prefix of one. No value is null. */
 record RowKey(Table table, List<Object> values)
 {
     static RowKey of(final Table table, final Object... values)

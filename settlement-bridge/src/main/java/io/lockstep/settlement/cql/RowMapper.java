@@ -43,15 +43,16 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Events to rows. Their values are a pure function of the events, so that writing them again writes the same. Of the
- * mutable tables only the last state in a batch is written. Sums go on from what the store holds. Single-threaded.
+ * Maps events to rows. Row values are a pure function of the events, so rewriting them is idempotent. A mutable row is
+ * written once per batch, and aggregates continue from their stored values. Single-threaded.
  */
 public final class RowMapper
 {
-    /** Rows of a partition. */
+    /** Width of a bucket, in ids or sequence numbers. It bounds the size of a partition. */
     public static final long ROWS_PER_BUCKET = 100_000;
     /**
-     * Timestamps of mutable rows start here: below any wall clock, so that a store which refuses the future takes them.
+     * A mutable row's write timestamp is this plus its eventSeq. The base is far in the past (2001), so that a store
+     * that rejects future timestamps accepts it.
      */
     public static final long MUTABLE_BASE_MICROS = 1_000_000_000_000_000L;
 
@@ -71,23 +72,22 @@ public final class RowMapper
     private final Set<TableGroup> groups;
     private final boolean hasStatistics;
 
-    /** Rows for an empty store of today. */
     public RowMapper()
     {
         this(System::currentTimeMillis, StoredRows.NONE, KeyRange.ALL);
     }
 
     /**
-     * @param wallClockMs by which the store tells the future.
-     * @param store       what is written already.
-     * @param range       of the rows that are wanted.
+     * @param wallClockMs caps write timestamps, because a store may reject future ones.
+     * @param store supplies existing rows.
+     * @param range the shard whose rows are produced.
      */
     RowMapper(final LongSupplier wallClockMs, final StoredRows store, final KeyRange range)
     {
         this(wallClockMs, store, range, EnumSet.allOf(TableGroup.class));
     }
 
-    /** Maps the rows of these groups of tables only. */
+    /** Produces only the rows of the given table groups. */
     RowMapper(
         final LongSupplier wallClockMs, final StoredRows store, final KeyRange range, final Set<TableGroup> groups)
     {
@@ -105,20 +105,16 @@ public final class RowMapper
     }
 
     /**
-     * @param batch events in order.
-     * @return their rows, without the progress; good until the next call.
-     * @throws io.lockstep.settlement.SinkHaltedException when one of them is not known to this version.
+     * Returns the rows of consecutive events, without the progress row. The list is valid until the next call.
+     *
+     * @throws io.lockstep.settlement.SinkHaltedException when an event holds a value that this version does not know.
      */
     public List<Row> map(final List<SettlementEvent> batch)
     {
         return map(batch, Instant.MIN);
     }
 
-    /**
-     * @param batch      events in order.
-     * @param wholeAfter periods that began at this time or earlier lack events, so they are not added up.
-     * @return as above.
-     */
+    /** @param wholeAfter periods that began at or before this time have missing events, so they get no aggregates. */
     List<Row> map(final List<SettlementEvent> batch, final Instant wholeAfter)
     {
         rows.clear();
@@ -143,11 +139,11 @@ public final class RowMapper
     }
 
     /**
-     * @param id       whose row.
-     * @param position that all rows are written up to.
-     * @param nodes    that were up all the while.
-     * @param now      for people who look.
-     * @return the row that says so.
+     * Returns a settlement_progress row.
+     *
+     * @param position up to which all rows are written.
+     * @param nodes the {@link NodeWatch#name()} under which they were written.
+     * @param now for operators only.
      */
     public static Row progress(final String id, final SinkPosition position, final String nodes, final Instant now)
     {
@@ -230,10 +226,7 @@ public final class RowMapper
         }
     }
 
-    /**
-     * @param time of a trade.
-     * @return its day in UTC as yyyymmdd.
-     */
+    /** Returns the UTC date as yyyymmdd. */
     public static int date(final Instant time)
     {
         final java.time.LocalDate day = time.atOffset(ZoneOffset.UTC).toLocalDate();
@@ -377,7 +370,7 @@ public final class RowMapper
             money(decoder);
         }
 
-        // Of the other events only the legs are stored, if they have any.
+        // The remaining events store only their ledger legs, if they have any.
 
         @Override
         public void onGenesisRecorded(final GenesisRecordedDecoder decoder)

@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rows to statements. Rows of one partition go in one unlogged batch. A request costs the store more than a row, so
- * where one node owns all partitions, many share one. The batch promises nothing about them together, and nothing is
- * needed: each may be repeated. Single-threaded.
+ * Binds rows to prepared statements, and groups the rows of a partition into one unlogged batch. A request costs the
+ * store more than a row, so several partitions may share a batch where one node owns them all. No atomicity is needed,
+ * because every statement is idempotent. Single-threaded.
  */
 final class RowStatements
 {
-    /** Cassandra refuses a batch of more than 50 KiB, as it counts, unless told otherwise. */
+    /** Below Cassandra's default batch size limit of 50 KiB, as estimated by {@link Row#sizeBytes()}. */
     private static final int MAX_REQUEST_BYTES = 40_000;
 
     private final int maxPartitions;
@@ -42,16 +42,12 @@ final class RowStatements
     private int requestBytes;
     private int requestPartitions;
 
-    /** Takes statements one by one. */
     interface Target
     {
         void send(Statement<?> statement) throws InterruptedException;
     }
 
-    /**
-     * @param session       whose keyspace has all tables.
-     * @param configuration with the keyspace and how long rows are kept.
-     */
+    /** Prepares the INSERT of every table. The tables must exist. */
     RowStatements(final CqlSession session, final SettlementConfiguration configuration)
     {
         maxPartitions = configuration.cqlBatchPartitions();
@@ -76,22 +72,16 @@ final class RowStatements
         retentionSeconds.putAll(other.retentionSeconds);
     }
 
-    /** The same prepared statements, for another thread. */
+    /** Returns an instance for another thread that shares the prepared statements. */
     RowStatements copy()
     {
         return new RowStatements(this);
     }
 
     /**
-     * Make statements of the rows of a batch. Each is given away at once, so that the store has work while the next are
-     * made. Rows are kept from the time of the batch's last event on, whenever they are written. What is older than
-     * that is left out.
-     *
-     * @param rows      in any order.
-     * @param lastEvent when the last event of the batch happened.
-     * @param now       wall clock.
-     * @param target    of the statements.
-     * @throws InterruptedException when the target does.
+     * Sends the rows of a batch. Each request goes out as soon as it is full, so that the store works while the next is
+     * built. TTLs count from the time of the batch's last event, not from the write; rows that have already expired are
+     * dropped.
      */
     void send(final Collection<Row> rows, final Instant lastEvent, final Instant now, final Target target)
         throws InterruptedException
@@ -150,7 +140,7 @@ final class RowStatements
         requestPartitions = 0;
     }
 
-    /** One row by itself. Any thread may bind the rows of tables that never expire. */
+    /** Binds a single row. Thread-safe for tables without a TTL. */
     BoundStatement bind(final Row row)
     {
         final BoundStatementBuilder builder = inserts.get(row.table()).boundStatementBuilder();
@@ -158,7 +148,7 @@ final class RowStatements
         final List<String> types = row.table().types();
         for (int i = 0; i < values.length; i++)
         {
-            // A null is left unset: written, it would be a tombstone.
+            // A null is left unset, because writing it would create a tombstone.
             if (null != values[i])
             {
                 builder.setBytesUnsafe(i, encode(types.get(i), values[i]));
@@ -172,7 +162,7 @@ final class RowStatements
         return builder.build();
     }
 
-    /** The builder's typed setters would look the codec up for each value. */
+    /** Encodes directly: the builder's typed setters would look up the codec for every value. */
     private static ByteBuffer encode(final String type, final Object value)
     {
         return switch (type)

@@ -28,17 +28,12 @@ public final class SchemaChanges implements AutoCloseable
     private final CqlSession session;
     private boolean hasChanged;
 
-    /**
-     * @param session connected; it stays open.
-     */
     public SchemaChanges(final CqlSession session)
     {
         this.session = session;
     }
 
-    /**
-     * @return the live nodes of the local data centre, by host id.
-     */
+    /** Returns the live nodes of the local data centre, sorted by host id. */
     public List<Node> liveNodes()
     {
         final List<Node> nodes = session.getMetadata().getNodes().values().stream()
@@ -52,14 +47,15 @@ public final class SchemaChanges implements AutoCloseable
     }
 
     /**
-     * @param ddl one statement.
-     * @throws IllegalStateException when the nodes do not agree on the schema in time.
+     * Executes one DDL statement.
+     *
+     * @throws IllegalStateException when schema agreement times out.
      */
     public void run(final String ddl)
     {
         if (!hasChanged)
         {
-            // The driver would reload the whole schema after each statement. Without that it does not wait either.
+            // The driver would reload the schema after each statement. Disabling that also disables its agreement wait.
             session.setSchemaMetadataEnabled(false);
             hasChanged = true;
         }
@@ -77,10 +73,8 @@ public final class SchemaChanges implements AutoCloseable
     }
 
     /**
-     * The driver learns schema versions by gossip, so they can all agree on the version before the last change. This
-     * asks each node itself.
-     *
-     * @param hasChange whether a node has applied the change.
+     * Polls each node until it has applied a change. The driver learns schema versions by gossip, so its agreement
+     * check can pass on the version before the change.
      */
     public void awaitOnEveryNode(final Predicate<Node> hasChange)
     {
@@ -101,11 +95,7 @@ public final class SchemaChanges implements AutoCloseable
             CqlSessions.DDL_TIMEOUT.toSeconds() + " s; see nodetool describecluster");
     }
 
-    /**
-     * @param node     to ask. Every user may read system_schema.
-     * @param keyspace which need not exist.
-     * @return column names by table name.
-     */
+    /** Returns one node's column names by table. The keyspace need not exist, and every user may read system_schema. */
     public Map<String, Set<String>> columns(final Node node, final String keyspace)
     {
         final Map<String, Set<String>> columns = new HashMap<>();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads rows of the store, many at a time. Single-threaded. */
+/** Reads {@link StoredRows} through a CQL session, with concurrent queries. Single-threaded. */
 final class SessionRows implements StoredRows
 {
     private static final int MAX_IN_FLIGHT = 256;

@@ -7,7 +7,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 
 import java.time.Duration;
 
-/** The table settlement_writer. It is written by lightweight transactions, so of two that renew a row one can. */
+/** Stores the writer leases in settlement_writer. Lightweight transactions let only one of two racing updates win. */
 final class SessionWriterRows implements WriterRows
 {
     private static final Duration FREE_TIMEOUT = Duration.ofSeconds(1);

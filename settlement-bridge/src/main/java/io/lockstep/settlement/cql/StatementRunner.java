@@ -17,11 +17,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs idempotent statements, a bounded number at a time, until the store has acknowledged every one.
+ * Executes idempotent statements, with a bounded number in flight, until the store has acknowledged all of them.
  * <p>
- * A timeout does not say whether the write was applied, and a write may land late: both are harmless, because values
- * and timestamps are functions of the event. So what failed is run again, ever more slowly, as long as the nodes of the
- * store stay up; what the store refuses as wrong halts the sink. One thread calls; completions come on the driver's.
+ * After a timeout a write may or may not be applied, or may be applied late. That is harmless, because values and
+ * timestamps derive from the event. So failed statements are retried with exponential backoff while the store's nodes
+ * stay up. A permanent rejection halts the sink. One thread calls this; completions run on the driver's thread.
  */
 final class StatementRunner
 {
@@ -44,10 +44,8 @@ final class StatementRunner
     }
 
     /**
-     * @param session      to run them in.
-     * @param status       to tell when the store is slow.
-     * @param maxInFlight  statements at a time.
-     * @param beforeRepeat called after a failure; throws when repeating what failed would not be enough.
+     * @param status updated when the store is slow.
+     * @param beforeRepeat called before each retry; throws if retrying the failed statements would not be enough.
      */
     StatementRunner(
         final CqlSession session, final SinkStatus status, final int maxInFlight, final Runnable beforeRepeat)
@@ -64,16 +62,13 @@ final class StatementRunner
         this.permits = permits;
     }
 
-    /** A runner that shares this one's bound on requests, and is awaited separately. */
+    /** Returns a runner that shares this one's in-flight limit, but is awaited separately. */
     StatementRunner sibling()
     {
         return new StatementRunner(session, status, permits, beforeRepeat);
     }
 
-    /**
-     * @param statements idempotent; in any order.
-     * @throws InterruptedException when told to stop; it is not known what was written.
-     */
+    /** Executes statements in any order and awaits them. After an interrupt it is unknown which were written. */
     void run(final List<? extends Statement<?>> statements) throws InterruptedException
     {
         for (final Statement<?> statement : statements)
@@ -83,7 +78,7 @@ final class StatementRunner
         await();
     }
 
-    /** Begin with one, as soon as there is room. The sink gives up this runner when that throws. */
+    /** Sends a statement, blocking while the in-flight limit is reached. After an exception, discard this runner. */
     void send(final Statement<?> statement) throws InterruptedException
     {
         send(statement, null);
@@ -98,7 +93,7 @@ final class StatementRunner
         session.executeAsync(statement).whenComplete((result, failure) -> onDone(request, failure));
     }
 
-    /** Wait until all that were sent are acknowledged. */
+    /** Blocks until every sent statement is acknowledged. */
     void await() throws InterruptedException
     {
         if (awaitRound())

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 
-/** What single events add to candles and to the statistics of days. Single-threaded. */
+/** Computes each event's contribution to the candles and the daily statistics. Single-threaded. */
 final class StatisticsRows
 {
     private static final int MONTH_OF_DATE = 100;
@@ -16,7 +16,7 @@ final class StatisticsRows
     private final RowBatch batch;
     private final Sums sums;
 
-    /** Lengths of candles. Each begins at multiples of its length since the epoch. */
+    /** Candle intervals. Each candle starts at a multiple of its length since the epoch. */
     private enum Length
     {
         MINUTE_1("1m", 1),
@@ -50,7 +50,7 @@ final class StatisticsRows
         this.sums = sums;
     }
 
-    /** The month that a moment is in, as yyyymm. */
+    /** Returns the UTC month as yyyymm. */
     static int month(final Instant time)
     {
         return RowMapper.date(time) / MONTH_OF_DATE;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How far the store is, by its own account. Where the rows are divided among several writers, each part has progress of
- * its own, and one row says what all parts have. Immutable.
+ * An immutable snapshot of the store's progress tables. In a sharded store each shard has its own progress rows, and a
+ * common row holds the minimum over all shards.
  */
 final class StoreProgress
 {
@@ -32,7 +32,7 @@ final class StoreProgress
 
     static StoreProgress read(final CqlSession session, final String keyspace, final KeyRange range)
     {
-        // In this order: what the tables of the history have is written before the progress.
+        // Read progress first: coverage is written before it, so the coverage read next is at least as recent.
         final Map<String, Row> progress = rows(session, keyspace + ".settlement_progress");
         return new StoreProgress(range, progress, rows(session, keyspace + ".history_progress"));
     }
@@ -54,10 +54,10 @@ final class StoreProgress
     }
 
     /**
-     * Where this part goes on. What all parts have, it has too.
+     * Returns the position from which this shard resumes, using its own row or the common one. That is the acknowledged
+     * position if no node has restarted since it was written, and otherwise the fsynced position.
      *
-     * @param nodes of the store that are up.
-     * @return what it holds for certain while these have been up, or what is on disk when others were.
+     * @param nodes the current {@link NodeWatch#name()}.
      */
     SinkPosition acknowledged(final String nodes)
     {
@@ -80,13 +80,13 @@ final class StoreProgress
         return List.of(range.rowId(id), id).stream().distinct().map(rows::get).filter(Objects::nonNull).toList();
     }
 
-    /** The rows that say since when some tables are whole: that of this part, and that of all. */
+    /** Returns this shard's and the common coverage row of a table group, where they exist. */
     List<Row> coverage(final String id)
     {
         return own(coverage, id);
     }
 
-    /** Rows of all parts, or none when one has not begun. */
+    /** Returns the row of every shard, or an empty list while a shard has none. */
     private List<Row> parts(final Map<String, Row> rows, final String id)
     {
         final List<Row> parts = new ArrayList<>();
@@ -103,9 +103,8 @@ final class StoreProgress
     }
 
     /**
-     * @param id    of the progress.
-     * @param nodes of the store that are up.
-     * @return what all parts have, when that is more than the store says by now; else null.
+     * Returns the lowest position of all shards, or null unless it is ahead of the common row and was written under the
+     * current {@link NodeWatch#name()}.
      */
     SinkPosition common(final String id, final String nodes)
     {
@@ -116,7 +115,7 @@ final class StoreProgress
             parts.stream().allMatch((row) -> nodes.equals(row.getString("nodes"))) ? common : null;
     }
 
-    /** Since when some tables are whole in all parts, and up to which event; null while one part does not know. */
+    /** Returns the coverage common to all shards, or null while that of a shard is unknown. */
     io.lockstep.settlement.cql.Row commonCoverage(final String id)
     {
         final List<Row> parts = parts(coverage, id);

@@ -3,18 +3,12 @@ package io.lockstep.settlement.cql;
 import java.util.Collection;
 import java.util.List;
 
-/** What the store holds already, for rows that follow from earlier ones. */
+/** Read access to existing rows, for rows that are derived from earlier ones. */
 @FunctionalInterface
 interface StoredRows
 {
-    /** A store that is empty. */
     StoredRows NONE = (keys) -> List.of();
 
-    /**
-     * Look rows up.
-     *
-     * @param keys whole ones, or the first columns of several rows' keys.
-     * @return the rows that are there, in any order.
-     */
+    /** Returns the existing rows for the given primary keys or key prefixes, in any order. */
     List<Row> read(Collection<RowKey> keys);
 }

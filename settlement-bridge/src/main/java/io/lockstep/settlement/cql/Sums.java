@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rows that add up what many events say. Each event gives a row of its own, and the rows with one key become one.
+ * Aggregates rows over many events. Each event contributes a delta row, and deltas with the same key are merged.
  * <p>
- * A row knows the last event that it has counted in. So an event that is written again changes nothing, and a sum goes
- * on from what the store holds. That needs rows that lack no earlier event: a period which began before the tables
- * were whole gets none. Single-threaded.
+ * An aggregate stores the last eventSeq that it includes. So a replayed event changes nothing, and aggregation
+ * continues from the stored row. That row must include all earlier events, so a period that began before the tables
+ * were complete gets no aggregate. Single-threaded.
  */
 final class Sums
 {
-    /** Rows that are remembered, so that they need not be read again. */
+    /** Capacity of the LRU cache that saves reading aggregates back from the store. */
     private static final int MAX_REMEMBERED = 20_000;
     private static final float LOAD_FACTOR = 0.75f;
 
@@ -43,21 +43,14 @@ final class Sums
         this.range = range;
     }
 
-    /** Begin a batch. Periods that began at this time or earlier are left out. */
+    /** Starts a batch. Periods that began at or before the given time are skipped. */
     void begin(final Instant newWholeAfter)
     {
         wholeAfter = newWholeAfter;
         parts.clear();
     }
 
-    /**
-     * What one event says.
-     *
-     * @param table       of the sum.
-     * @param periodBegin of what is added up.
-     * @param eventSeq    of the event.
-     * @return a row to set all columns of.
-     */
+    /** Adds one event's delta to an aggregate. The caller must set all columns of the returned row. */
     Row add(final Table table, final Instant periodBegin, final long eventSeq)
     {
         final Row part = Row.of(table, RowMapper.MUTABLE_BASE_MICROS + eventSeq).set("event_seq", eventSeq);
@@ -68,7 +61,7 @@ final class Sums
         return part;
     }
 
-    /** The sums that the batch has changed. */
+    /** Returns the aggregates that the batch has changed. */
     Collection<Row> finish()
     {
         final Map<RowKey, List<Row>> partsByKey = new LinkedHashMap<>();
@@ -147,7 +140,7 @@ final class Sums
         return sum;
     }
 
-    /** A day's money may exceed 64 bits; until it does, this is faster. */
+    /** Adds as longs, and switches to BigInteger on overflow: a day's volume can exceed 64 bits. */
     private static Object add(final Object left, final Object right)
     {
         if (left instanceof Long a && right instanceof Long b)
@@ -161,7 +154,7 @@ final class Sums
         return big(left).add(big(right));
     }
 
-    /** Whole numbers of either kind. */
+    /** Converts a Long or a BigInteger. */
     static BigInteger big(final Object number)
     {
         return number instanceof BigInteger big ? big : BigInteger.valueOf((Long)number);

@@ -5,9 +5,7 @@ import io.lockstep.settlement.SinkPosition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * The position that the store has on disk, not only in memory: one that it held long enough ago. Single-threaded.
- */
+/** Tracks the position that the store has fsynced: one that it acknowledged long enough ago. Single-threaded. */
 final class SyncedPosition
 {
     private final long delayNs;
@@ -19,8 +17,8 @@ final class SyncedPosition
     }
 
     /**
-     * @param position that the store has said it holds when it was opened.
-     * @param delayNs  after which the store has synced what it acknowledged.
+     * @param position the fsynced position that was read when the sink opened.
+     * @param delayNs time after which an acknowledged write counts as fsynced.
      */
     SyncedPosition(final SinkPosition position, final long delayNs)
     {
@@ -34,10 +32,10 @@ final class SyncedPosition
     }
 
     /**
-     * @param held          position that the store has acknowledged.
-     * @param heldNs        a time at which it had done so.
-     * @param soundUntilNs  no node has crashed up to this time.
-     * @return whether the synced position has moved.
+     * Records an acknowledged position, and returns whether the fsynced position has advanced.
+     *
+     * @param heldNs a time at which the store had acknowledged it.
+     * @param soundUntilNs time up to which no node is known to have crashed.
      */
     boolean advance(final SinkPosition held, final long heldNs, final long soundUntilNs)
     {

@@ -8,24 +8,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The tables that events are written to, column by column in the order of the schema file. A test compares the two.
- */
+/** The tables that events are written to, with their columns in the order of trading.cql. A test compares the two. */
 public enum Table
 {
-    /** Reference data. */
+    /** One row per asset. */
     ASSETS(1, 1, "asset_id:int code:text scale:int event_seq:bigint"),
-    /** Mutable. */
+    /** One mutable row per instrument. */
     INSTRUMENTS(1, 1, "instrument_id:int symbol:text base_asset_id:int quote_asset_id:int price_scale:int " +
         "quantity_scale:int tick_size:bigint lot_size:bigint min_quantity:bigint max_quantity:bigint " +
         "maker_fee_ppm:int taker_fee_ppm:int status:text event_seq:bigint updated_at:timestamp"),
-    /** Mutable. */
+    /** One mutable row per account. */
     ACCOUNTS(1, 1, "user_id:bigint fee_group_id:int status:text event_seq:bigint created_at:timestamp " +
         "updated_at:timestamp"),
-    /** Mutable. */
+    /** One mutable row per fee group and instrument. */
     FEES(1, 2, "fee_group_id:int instrument_id:int maker_fee_ppm:int taker_fee_ppm:int event_seq:bigint " +
         "updated_at:timestamp"),
-    /** One row a trade. */
+    /** One row per trade. */
     SETTLED_TRADES(1, 1, "trade_id:bigint output_sequence:bigint match_seq:bigint instrument_id:int " +
         "buy_order_id:bigint sell_order_id:bigint buyer_user_id:bigint seller_user_id:bigint taker_side:text " +
         "price:bigint quantity:bigint base_amount:bigint quote_amount:bigint base_asset_id:int quote_asset_id:int " +
@@ -34,7 +32,7 @@ public enum Table
         "seller_quote_version:bigint buyer_base_balance_after:bigint buyer_quote_balance_after:bigint " +
         "seller_base_balance_after:bigint seller_quote_balance_after:bigint settled_at:timestamp trade_date:int " +
         "auction:boolean chain_hash:text"),
-    /** Two rows a trade. */
+    /** Two rows per trade: the buyer's and the seller's. */
     USER_TRADES(2, 3, "user_id:bigint bucket:bigint account_seq:bigint trade_id:bigint output_sequence:bigint " +
         "instrument_id:int role:int is_maker:boolean order_id:bigint counterparty_user_id:bigint " +
         "counterparty_order_id:bigint price:bigint quantity:bigint quote_amount:bigint fee:bigint fee_asset_id:int " +
@@ -43,17 +41,17 @@ public enum Table
     BALANCE_LEDGER(3, 4, "user_id:bigint asset_id:int bucket:bigint version:bigint event_seq:bigint leg:int " +
         "event_type:text ref_id:text delta_avail:bigint delta_frozen:bigint avail:bigint frozen:bigint " +
         "counterparty_user_id:bigint note:text created_at:timestamp"),
-    /** Mutable. */
+    /** One mutable row per account and asset. */
     BALANCES(1, 2, "user_id:bigint asset_id:int avail:bigint frozen:bigint version:bigint event_seq:bigint " +
         "updated_at:timestamp"),
-    /** One row per event of an order but its fills; two where one order takes another's place. */
+    /** One row per order event other than a fill; two for a cancel-replace. */
     ORDER_HISTORY(2, 4, "user_id:bigint bucket:bigint account_seq:bigint order_id:bigint event_seq:bigint " +
         "event_type:text client_order_id:text instrument_id:int side:text order_type:text time_in_force:text " +
         "price:bigint quantity:bigint quote_quantity:bigint stop_price:bigint display_quantity:bigint " +
         "expire_at:timestamp status:text close_reason:text last_price:bigint " +
         "reduced_quantity:bigint cum_quantity:bigint cum_quote_amount:bigint leaves_quantity:bigint " +
         "replaces_order_id:bigint replaced_by_order_id:bigint created_at:timestamp"),
-    /** Mutable. */
+    /** One mutable row per order. */
     ORDERS(1, 1, "order_id:bigint user_id:bigint client_order_id:text instrument_id:int side:text order_type:text " +
         "time_in_force:text price:bigint quantity:bigint quote_quantity:bigint stop_price:bigint " +
         "display_quantity:bigint expire_at:timestamp hold_asset_id:int hold_amount:bigint status:text " +
@@ -61,45 +59,45 @@ public enum Table
         "replaces_order_id:bigint replaced_by_order_id:bigint event_seq:bigint created_at:timestamp " +
         "triggered_at:timestamp updated_at:timestamp self_trade_prevention:text pending_trailing_delta:int " +
         "expire_at_ns:bigint created_at_ns:bigint triggered_at_ns:bigint updated_at_ns:bigint"),
-    /** One row a list. */
+    /** One row per order list. */
     ORDER_LISTS(1, 1, "order_list_id:bigint user_id:bigint client_list_id:text instrument_id:int " +
         "contingency_type:text order_count:int event_seq:bigint created_at:timestamp"),
-    /** One row a trade, by market. */
+    /** One row per trade, partitioned by market. */
     MARKET_TRADES(2, 3, "instrument_id:int bucket:bigint trade_id:bigint event_seq:bigint price:bigint " +
         "quantity:bigint quote_amount:bigint buyer_is_maker:boolean taker_order_id:bigint settled_at:timestamp"),
-    /** One row a deposit or withdrawal. */
+    /** One row per deposit or withdrawal. */
     MONEY_MOVEMENTS(2, 3, "user_id:bigint bucket:bigint event_seq:bigint asset_id:int event_type:text " +
         "transfer_id:text amount:bigint created_at:timestamp"),
-    /** One row a withdrawal that was held. */
+    /** One row per held withdrawal that was settled or released. */
     WITHDRAWAL_ENDS(2, 3, "user_id:bigint transfer_id:text event_seq:bigint event_type:text created_at:timestamp"),
-    /** Mutable. */
+    /** One mutable row per account, client order id and market. */
     ORDERS_BY_CLIENT_ID(2, 3, "user_id:bigint client_order_id:text instrument_id:int order_id:bigint " +
         "event_seq:bigint"),
-    /** One row a partition. */
+    /** An index of the non-empty partitions of bucketed tables. */
     FILLED_BUCKETS(3, 4, "of_table:text owner_id:bigint era:bigint bucket:bigint"),
-    /** Sums of trades, by market and time. */
+    /** Trade aggregates by market and interval. */
     CANDLES(3, 4, "instrument_id:int length:text month:int open_at:timestamp open:bigint high:bigint low:bigint " +
         "close:bigint quantity:varint quote_amount:varint taker_buy_quantity:varint " +
         "taker_buy_quote_amount:varint trades:bigint first_trade_id:bigint last_trade_id:bigint event_seq:bigint"),
-    /** Sums of trades, by market, day and partition of market_trades. */
+    /** Trade aggregates by market, day and bucket of market_trades. */
     TRADE_DAYS(2, 3, "instrument_id:int day:int bucket:bigint trades:bigint first_trade_id:bigint " +
         "last_trade_id:bigint event_seq:bigint"),
-    /** Sums of orders and trades, by account, day and market. */
+    /** Order and trade aggregates by account, day and market. */
     ACCOUNT_STATISTICS(2, 4, "user_id:bigint month:int day:int instrument_id:int orders:bigint " +
         "canceled_orders:bigint trades:bigint maker_trades:bigint bought_quantity:varint " +
         "bought_quote_amount:varint base_fees:varint sold_quantity:varint sold_quote_amount:varint " +
         "quote_fees:varint event_seq:bigint"),
-    /** Mutable. */
+    /** One mutable row per deposit or withdrawal, with its current state. */
     DEPOSITS_AND_WITHDRAWALS(2, 3, "user_id:bigint month:int event_seq:bigint kind:text state:text asset_id:int " +
         "amount:bigint transfer_id:text created_at:timestamp ended_seq:bigint ended_at:timestamp"),
-    /** One row a withdrawal that was held. */
+    /** One row per withdrawal hold. */
     WITHDRAWAL_HOLDS(2, 3, "user_id:bigint transfer_id:text event_seq:bigint month:int"),
-    /** Mutable, a row for the history and one for the sums. */
+    /** One mutable coverage row per table group; see {@link HistoryCoverage}. */
     HISTORY_PROGRESS(1, 1, "id:text since_seq:bigint since_at:timestamp event_seq:bigint"),
-    /** One row an order that follows the price. */
+    /** One row per trailing stop. */
     TRAILING_STOPS(1, 1, "order_id:bigint user_id:bigint instrument_id:int trailing_delta:int from_price:bigint " +
         "event_seq:bigint updated_at:timestamp updated_at_ns:bigint"),
-    /** Mutable, one row. */
+    /** The sink's positions, one mutable row each. */
     SETTLEMENT_PROGRESS(1, 1, "id:text chain_id:text event_seq:bigint position:bigint chain_hash:text " +
         "nodes:text updated_at:timestamp");
 
@@ -122,17 +120,12 @@ public enum Table
         }
     }
 
-    /**
-     * @return name in the keyspace.
-     */
     public String cqlName()
     {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
 
-    /**
-     * @return what its rows are records of.
-     */
+    /** Returns the retention class of the table's rows. */
     public RecordKind kind()
     {
         return switch (this)
@@ -147,7 +140,7 @@ public enum Table
         };
     }
 
-    /** The tables with which it is written or omitted. */
+    /** Returns the group with which the table is written or omitted. */
     public TableGroup group()
     {
         return switch (this)
@@ -162,42 +155,28 @@ public enum Table
         };
     }
 
-    /**
-     * @return names of the columns, in the order of the schema.
-     */
     public List<String> columns()
     {
         return columns;
     }
 
-    /**
-     * @return CQL types of the columns.
-     */
     public List<String> types()
     {
         return types;
     }
 
-    /**
-     * @return how many of the first columns are the partition key.
-     */
+    /** Returns the number of leading columns that form the partition key. */
     public int partitionKeyColumns()
     {
         return partitionKeyColumns;
     }
 
-    /**
-     * @return how many of the first columns are the primary key, those of the partition key included.
-     */
+    /** Returns the number of leading columns that form the primary key, including the partition key. */
     public int primaryKeyColumns()
     {
         return primaryKeyColumns;
     }
 
-    /**
-     * @param column name.
-     * @return its place.
-     */
     public int indexOf(final String column)
     {
         final Integer index = indexes.get(column);
@@ -208,12 +187,7 @@ public enum Table
         return index;
     }
 
-    /**
-     * @param keyspace of the table.
-     * @param expires  whether rows are kept for a time only.
-     * @return the statement that writes a row; after the columns come the timestamp and, if rows expire, the seconds
-     *         until then.
-     */
+    /** Returns the table's INSERT. Its parameters are the columns, the write timestamp and, if rows expire, the TTL. */
     public String insert(final String keyspace, final boolean expires)
     {
         return "INSERT INTO " + keyspace + "." + cqlName() + " (" + String.join(", ", columns) + ") VALUES (" +

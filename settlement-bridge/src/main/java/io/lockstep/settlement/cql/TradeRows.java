@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** The rows of settled_trades and balances. Of a balance only the last state in a batch is written. Single-threaded. */
+/** Builds the rows of settled_trades and balances. Each balance is written once per batch. Single-threaded. */
 final class TradeRows
 {
     private final EventView view = new EventView();
@@ -30,7 +30,7 @@ final class TradeRows
         this.range = range;
     }
 
-    /** The rows are good until the next call. */
+    /** The returned list is valid until the next call. */
     List<Row> map(final List<SettlementEvent> batch)
     {
         rows.clear();
@@ -84,7 +84,7 @@ final class TradeRows
             .set("buyer_fee", trade.buyerFee())
             .set("seller_fee", trade.sellerFee())
             .set("buyer_refund", trade.buyerRefund())
-            // A seller holds what it sells, to the unit: there is nothing to give back with a fill.
+            // A sell order holds exactly the quantity that it sells, so a fill refunds nothing.
             .set("seller_refund", 0L)
             .set("buyer_base_version", trade.buyerBase().version())
             .set("buyer_quote_version", trade.buyerQuote().version())

@@ -8,25 +8,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Who writes to the store, or a part of its rows: the owner of a row, who raises its epoch now and then. Another bridge
- * takes the row when the epoch has stood still.
+ * The writer lease of a CQL store or of one shard. The holder keeps incrementing the epoch of the lease row, and
+ * another bridge takes over when the epoch stops advancing.
  * <p>
- * A bridge has parts of its own. It takes others only while nobody writes them, and gives them back when the bridge
- * whose own they are asks for them, in a second row.
+ * A bridge prefers the shards in {@code cql.ranges.own}. It takes any other shard only while that has no writer, and
+ * hands it back when the preferred bridge requests it in a second row.
  * <p>
- * What a former writer still sends is harmless: rows are the same whoever writes them. Thread-safe.
+ * Late writes of a former holder are harmless, because every bridge writes identical rows. Thread-safe.
  */
 final class WriterFence
 {
     private static final long EXPIRES_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long RENEWED_EVERY_NS = TimeUnit.SECONDS.toNanos(2);
     /**
-     * The writer of another part may empty the store and make its tables again, which takes longer than this. Whoever
-     * did not notice would say of the empty store that it has all rows up to now.
+     * Shorter than a rebuild, in which another shard's writer drops and recreates the tables. A writer that missed the
+     * rebuild would record progress for rows that are gone.
      */
     private static final long SHARED_RENEWED_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final String NOBODY = "nobody";
-    /** Ends the id of the row in which a bridge asks for what is its own. */
+    /** Key suffix of the row in which a shard's preferred bridge requests it back. */
     private static final String ASKED = " asked";
 
     private final String id;
@@ -43,10 +43,8 @@ final class WriterFence
     private long askedAtTake;
 
     /**
-     * @param owner     name of this bridge, the same after it was started again.
-     * @param range     of the rows that are written.
-     * @param isOwn     whether this bridge is the one that should write them.
-     * @param nanoClock as {@link System#nanoTime()}.
+     * @param owner this bridge's name; stable across restarts.
+     * @param isOwn whether this bridge is the shard's preferred writer.
      */
     WriterFence(final String owner, final KeyRange range, final boolean isOwn, final LongSupplier nanoClock)
     {
@@ -58,10 +56,10 @@ final class WriterFence
     }
 
     /**
-     * Become the writer if there is none, or go on being it.
+     * Acquires the lease if it is free, expired or already this bridge's.
      *
-     * @param newRows to use from now on.
-     * @return who writes instead, or null when this bridge does.
+     * @param newRows used for all later calls.
+     * @return the other holder's name, or null if this bridge now holds the lease.
      */
     synchronized String take(final WriterRows newRows)
     {
@@ -85,7 +83,7 @@ final class WriterFence
         }
     }
 
-    /** Changes whenever the bridge whose own this is asks for it. */
+    /** Returns a counter that increases whenever the preferred bridge requests this shard. */
     private long asked()
     {
         return isShared && !isOwn ? rows.read(id + ASKED).epoch() : 0;
@@ -113,7 +111,7 @@ final class WriterFence
 
     private boolean claim(final Writer current)
     {
-        // A store that crashed may have forgotten the last epochs: the highest ever taken counts.
+        // A crashed store may have lost the latest epochs, so continue from the highest that this bridge has used.
         final Writer next = new Writer(Math.max(epoch, current.epoch()) + 1, owner);
         if (!rows.renew(id, current, next))
         {
@@ -125,10 +123,9 @@ final class WriterFence
     }
 
     /**
-     * Go on being the writer. Call this before each batch, and about once a second.
+     * Renews the lease when that is due. Call this before each batch, and about once a second.
      *
-     * @throws IllegalStateException when another bridge has become the writer or should, or the store has forgotten who
-     *                               is.
+     * @throws IllegalStateException when the lease is lost or handed back, or the stored epoch went backwards.
      */
     synchronized void renew()
     {
@@ -150,7 +147,7 @@ final class WriterFence
             }
             if (asked() != askedAtTake)
             {
-                // Here, not when the sink is closed: if the store doesn't answer, the next renewal tries again.
+                // Release here rather than on close: if the store does not respond, the next renewal retries.
                 rows.free(id, epoch);
                 isHeld = false;
                 throw new IllegalStateException("the bridge whose own these rows are is back");
@@ -167,12 +164,12 @@ final class WriterFence
         }
         catch (final DriverException ex)
         {
-            // The store is away: the writes will wait for it, and the next renewal will tell.
+            // The store is unavailable. Writes block until it returns, and the next renewal checks the lease.
             renewedNs = nanoClock.getAsLong();
         }
     }
 
-    /** Let another bridge write at once. */
+    /** Releases the lease, so that another bridge need not wait for it to expire. */
     synchronized void release()
     {
         if (isHeld)

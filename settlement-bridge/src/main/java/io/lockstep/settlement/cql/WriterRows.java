@@ -1,16 +1,16 @@
 package io.lockstep.settlement.cql;
 
-/** Rows that say who writes. Each changes only for somebody who knows what it says. */
+/** Storage of the writer leases, with compare-and-set updates. */
 interface WriterRows
 {
-    /** Of a row that nobody has written. */
+    /** The value of a row that does not exist. */
     Writer NONE = new Writer(0, "");
 
     /**
-     * What a row says.
+     * The value of a lease row.
      *
-     * @param epoch how often the row was renewed.
-     * @param owner name of a bridge, or empty when none writes.
+     * @param epoch incremented by each renewal.
+     * @param owner the holder's name, or empty if the lease is free.
      */
     record Writer(long epoch, String owner)
     {
@@ -20,27 +20,12 @@ interface WriterRows
         }
     }
 
-    /**
-     * @param id of the row.
-     * @return what it says, or {@link #NONE}.
-     */
+    /** Returns the row's value, or {@link #NONE}. */
     Writer read(String id);
 
-    /**
-     * Write a row, unless somebody has renewed it since it was read.
-     *
-     * @param id     of the row.
-     * @param before what it said.
-     * @param after  what it will say, with a higher epoch.
-     * @return false when somebody has.
-     */
+    /** Replaces {@code before} with {@code after}, which has a higher epoch. Returns false if the epoch has changed. */
     boolean renew(String id, Writer before, Writer after);
 
-    /**
-     * Say that nobody writes, unless somebody has renewed the row. Gives up soon.
-     *
-     * @param id    of the row.
-     * @param epoch that it has.
-     */
+    /** Clears the holder, if the row still has this epoch. Uses a short timeout. */
     void free(String id, long epoch);
 }

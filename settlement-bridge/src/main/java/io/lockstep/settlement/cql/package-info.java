@@ -1,4 +1,2 @@
-/**
- * Events into a CQL store (ScyllaDB, Apache Cassandra). {@code settlement_progress} is the position.
- */
+/** The sink for a CQL store (ScyllaDB or Apache Cassandra). Its position is in {@code settlement_progress}. */
 package io.lockstep.settlement.cql;

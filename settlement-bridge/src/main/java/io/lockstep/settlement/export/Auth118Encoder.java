@@ -19,8 +19,8 @@ import java.time.LocalDate;
 import java.util.Set;
 
 /**
- * Order records of the ISO 20022 message auth.118, CryptoAssetOrderBookReport, in JSON. Its schema has strings for all
- * numbers and flags. Single-threaded.
+ * Encodes order records as JSON of the ISO 20022 message auth.118, CryptoAssetOrderBookReport. Its schema uses strings
+ * for all numbers and booleans. Single-threaded.
  */
 final class Auth118Encoder implements OrderRecordEncoder
 {
@@ -44,7 +44,7 @@ final class Auth118Encoder implements OrderRecordEncoder
         this.markets = markets;
     }
 
-    /** A day's document up to its first order record. */
+    /** Returns the start of a day's document, up to its first order record. */
     static String documentStart(final ExportOptions options, final LocalDate day)
     {
         final ObjectNode header = JsonNodeFactory.instance.objectNode();
@@ -85,7 +85,7 @@ final class Auth118Encoder implements OrderRecordEncoder
         return record.toString();
     }
 
-    /** The event has neither side, price, quantity nor validity, and the order never got an id. */
+    /** A reject event has no side, price, quantity or validity, and the order never got an id. */
     @Override
     public String encodeReject(final long sequence, final long timeNs, final CommandRejectedDecoder reject)
     {

@@ -22,13 +22,14 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * What administrators and cashiers did, who asked for it and why: a JSON object for each command. Single-threaded.
+ * Exports the audit log of administrator and cashier commands: one JSON object per command, with its requester, reason
+ * and effects. Single-threaded.
  */
 final class ChangeRecords implements DayRecords
 {
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Writes what an event tells. */
+    /** Writes the JSON fields of one event. */
     private interface Fields
     {
         void write(JsonGenerator out) throws IOException;
@@ -80,7 +81,7 @@ final class ChangeRecords implements DayRecords
             case CommandRejectedDecoder.TEMPLATE_ID -> rejected(view.rejected());
             case GenesisRecordedDecoder.TEMPLATE_ID, StateHashTakenDecoder.TEMPLATE_ID ->
             {
-                // They change nothing.
+                // These events change no state.
             }
             default -> orderEvents++;
         }
@@ -105,7 +106,7 @@ final class ChangeRecords implements DayRecords
         orderEvents = 0;
     }
 
-    /** Commands of older clients do not say who asked for them. */
+    /** Starts a record if necessary: commands of older clients have no attribution event that would. */
     private void change(final EventView view, final String name, final Fields fields) throws IOException
     {
         if (null == out)

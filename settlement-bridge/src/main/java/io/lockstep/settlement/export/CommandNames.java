@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the schema of the client protocol calls its messages. */
+/** Maps SBE template ids to message names, as read from the client protocol's schema. */
 final class CommandNames
 {
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");

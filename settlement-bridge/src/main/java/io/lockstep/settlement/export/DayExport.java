@@ -7,21 +7,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 
-/**
- * Puts the records of some days into files, a file a day. Single-threaded.
- */
+/** Exports the records of a range of days, one file per day. Single-threaded. */
 final class DayExport implements EventHistory.Reader, AutoCloseable
 {
-    /** What can be exported. */
+    /** The kinds of export. */
     enum Kind
     {
-        /** Trades, CSV. */
+        /** Trades, as CSV. */
         TRADES("trades", ".csv"),
-        /** What happened to orders, JSON, a record a line. */
+        /** Order events, as one JSON record per line. */
         ORDER_RECORDS("order-records", ".jsonl"),
-        /** The same as one JSON document of auth.118. */
+        /** Order events, as one auth.118 JSON document. */
         ORDER_BOOK("order-book", ".json"),
-        /** What administrators and cashiers did, JSON, a command a line. */
+        /** Administrator and cashier commands, as one JSON record per line. */
         CHANGES("changes", ".jsonl");
 
         final String word;
@@ -43,12 +41,9 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
     private LocalDate today = LocalDate.MIN;
 
     /**
-     * @param kind      of records.
-     * @param directory of the files.
-     * @param options   that the records depend on.
-     * @param from      first day.
-     * @param to        last day.
-     * @param lastSeq   last event that counts.
+     * @param from first day, inclusive.
+     * @param to last day, inclusive.
+     * @param lastSeq last event to include.
      */
     DayExport(
         final Kind kind,
@@ -119,7 +114,7 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
         }
     }
 
-    /** A day on which nothing happened has a file too: a missing one would look like a lost one. */
+    /** Writes empty files for days without events, because a missing file would look lost. */
     private void quietDays(final LocalDate after, final LocalDate until) throws IOException
     {
         if (LocalDate.MIN.equals(after))
@@ -137,9 +132,9 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
     }
 
     /**
-     * After the last event.
+     * Completes the export after the last event.
      *
-     * @param now today in UTC.
+     * @param now the current UTC date.
      */
     void finish(final LocalDate now) throws IOException
     {

@@ -15,8 +15,8 @@ import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lines in a file for each day, in UTC. A file has its name when it is whole; a second one names it, with its digest
- * and the events that it was made from. Single-threaded.
+ * Writes one file per UTC day. A file gets its final name only when it is complete. A .proof file beside it records its
+ * SHA-256 digest and its range of events. Single-threaded.
  */
 final class DayFiles implements AutoCloseable
 {
@@ -29,18 +29,12 @@ final class DayFiles implements AutoCloseable
     private long firstSeq;
     private long firstHash;
 
-    /**
-     * The last event that was read.
-     *
-     * @param chainId   of its chain, unsigned.
-     * @param eventSeq  of it.
-     * @param chainHash of it, unsigned.
-     */
+    /** The last event that was read. Chain id and hash are unsigned. */
     record Place(long chainId, long eventSeq, long chainHash)
     {
     }
 
-    /** The directory is made when it is missing. */
+    /** Creates the directory if it is missing. */
     DayFiles(final Path directory, final DayExport.Kind kind, final ExportOptions options) throws IOException
     {
         this.directory = Files.createDirectories(directory);
@@ -54,7 +48,7 @@ final class DayFiles implements AutoCloseable
             .toLocalDate();
     }
 
-    /** The first event of a day; what came before is done. */
+    /** Completes the current file, if any, and starts the file of the next day. */
     void begin(final LocalDate next, final Place last) throws IOException
     {
         end(last);
@@ -82,7 +76,7 @@ final class DayFiles implements AutoCloseable
         }
         else
         {
-            // The schema has no report without an order, so the document begins with its first record.
+            // The schema forbids a report without orders, so the document starts with its first record.
             write((0 == lineCount ? Auth118Encoder.documentStart(options, day) + '\n' : ",") + line);
         }
         lineCount++;
@@ -94,7 +88,7 @@ final class DayFiles implements AutoCloseable
         out.write('\n');
     }
 
-    /** The day is over, or nothing more is known of it. */
+    /** Completes the current file and writes its proof: at the end of the day, or of the recorded events. */
     void end(final Place last) throws IOException
     {
         if (null == day)
@@ -136,7 +130,7 @@ final class DayFiles implements AutoCloseable
     {
         if (null != day)
         {
-            // Something went wrong on the way: half a day is no record.
+            // The export failed; delete the partial file.
             out.close();
             Files.deleteIfExists(file(".part"));
         }

@@ -3,16 +3,11 @@ package io.lockstep.settlement.export;
 import java.util.function.Consumer;
 
 /**
- * Makes records out of events. It is told of every event from the first on, since an order's later events do not repeat
- * what it is.
+ * Converts events to export records. It receives every event from event 1, because an order's later events do not
+ * repeat its terms.
  */
 interface DayRecords
 {
-    /**
-     * The next event.
-     *
-     * @param event  of the chain.
-     * @param target of its records, a line each.
-     */
+    /** Passes the event's records to {@code target}, one line each. */
     void onEvent(RecordedEvent event, Consumer<String> target);
 }

@@ -14,10 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * All events that the nodes have recorded, from the first on. Each is checked against the chain before it is handed
- * over. Single-threaded.
- */
+/** Replays all recorded events from the nodes' archives, from event 1, verifying the hash chain. Single-threaded. */
 public final class EventHistory implements AutoCloseable
 {
     private static final String LOG_CONFIGURATION = "logback.configurationFile";
@@ -33,38 +30,33 @@ public final class EventHistory implements AutoCloseable
     private long position;
     private boolean isWanted = true;
 
-    /** Told of each event; says whether more are wanted. */
+    /** Receives the replayed events. */
     @FunctionalInterface
     public interface Reader
     {
         /**
-         * @param event       its place in the buffer, its length and its chain hash.
-         * @param endPosition of the stream after it.
-         * @return whether the next one is wanted.
+         * @param endPosition the event stream's position after the event.
+         * @return false to stop the replay.
          */
         boolean onEvent(RecordedEvent event, long endPosition);
     }
 
-    /**
-     * @param configuration with the nodes.
-     */
     public EventHistory(final SettlementConfiguration configuration)
     {
         this.configuration = configuration;
         if (null == System.getProperty(LOG_CONFIGURATION))
         {
-            // The bridge's log goes to where a tool's lines go; those must stay readable.
+            // The bridge logs to standard output, which would garble a tool's output.
             System.setProperty(LOG_CONFIGURATION, "logback-verify.xml");
         }
-        // Not the bridge's own driver: it may stop at any time.
+        // Use a private media driver, because the bridge's may stop at any time.
         this.aeronDir = configuration.aeronDir() + "-history-" + ProcessHandle.current().pid();
         this.driver = BridgeDriver.launchUnlessRunning(aeronDir);
     }
 
     /**
-     * Read until the reader has enough, or to the end of what is recorded now.
+     * Replays until the reader stops, or to the current end of the recording.
      *
-     * @param reader of the events.
      * @throws Exception when no node can be read to that end.
      */
     public void read(final Reader reader) throws Exception

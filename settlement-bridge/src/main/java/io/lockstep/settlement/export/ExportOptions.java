@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Everything besides the events that decides the bytes of an export. A file's proof repeats it. Immutable.
+ * All inputs other than the events that determine an export's bytes. The .proof file records them.
  *
- * @param mic    market identifier code of the venue.
- * @param lei    legal entity identifier of the venue's operator, or empty.
- * @param dtis   digital token identifiers by asset code.
- * @param format of order records. In format 1 the displayed quantity and the priority ignore the state of the book.
+ * @param mic market identifier code of the venue.
+ * @param lei legal entity identifier of the venue's operator, or empty.
+ * @param dtis digital token identifiers by asset code.
+ * @param format version of the order records. In format 1, displayed quantity and priority ignore the book's state.
  */
 record ExportOptions(String mic, String lei, Map<String, String> dtis, int format)
 {
@@ -21,7 +21,7 @@ record ExportOptions(String mic, String lei, Map<String, String> dtis, int forma
 
     private static final String DTI = "[1-9B-DF-HJ-NP-TV-XZ][0-9B-DF-HJ-NP-TV-XZ]{8}";
 
-    /** {@code dtis} is CODE=DTI, with commas between several. */
+    /** @param dtis comma-separated CODE=DTI pairs. */
     static ExportOptions of(final String mic, final String lei, final String dtis, final int format)
     {
         if (!lei.matches("([A-Z0-9]{18}[0-9]{2})?"))
@@ -52,7 +52,7 @@ record ExportOptions(String mic, String lei, Map<String, String> dtis, int forma
             proof.getProperty("assets.dti", ""), Integer.parseInt(format));
     }
 
-    /** The lines that follow those which every proof has. */
+    /** Returns the optional lines of a .proof file. */
     String proofLines()
     {
         return (1 == format ? "" : "format=" + format + '\n') + (lei.isEmpty() ? "" : "venue.lei=" + lei + '\n') +

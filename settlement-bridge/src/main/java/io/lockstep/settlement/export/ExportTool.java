@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * Writes records of days into files, and checks such files against the chain. Exits with 0 when all is well, 1 when a
- * file does not match or the nodes cannot be read, 2 for a bad command line.
+ * The main class of export: writes daily record files, and verifies such files against the recorded events. Exit codes:
+ * 0 on success, 1 when a file differs or the nodes cannot be read, 2 for an invalid command line.
  */
 public final class ExportTool
 {
@@ -34,11 +34,6 @@ public final class ExportTool
     {
     }
 
-    /**
-     * Run, once.
-     *
-     * @param args see the usage.
-     */
     public static void main(final String[] args)
     {
         int exitCode = EXIT_FAILED;
@@ -158,7 +153,7 @@ public final class ExportTool
         }
     }
 
-    /** A file with all that {@link #check} needs. */
+    /** Reads a .proof file and validates the keys that {@link #check} needs. */
     static Properties read(final Path proof) throws IOException
     {
         final Properties stated = new Properties();

@@ -8,23 +8,15 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * What the numbers of events mean: names and decimals of assets and instruments. Single-threaded.
- */
+/** Resolves asset and instrument ids to names, and formats their amounts as decimals. Single-threaded. */
 final class Markets
 {
     private final ReferenceData assets = new ReferenceData();
     private final Map<Integer, Instrument> instruments = new HashMap<>();
 
     /**
-     * A market.
-     *
-     * @param symbol        of it.
-     * @param priceScale    decimals of its prices.
-     * @param quantityScale decimals of its quantities.
-     * @param quote         code of the asset that prices are in.
-     * @param quoteScale    decimals of that asset.
-     * @param base          code of the asset that is traded.
+     * An instrument's names and scales. {@code base} and {@code quote} are asset codes; a scale is a number of
+     * decimals.
      */
     record Instrument(String symbol, int priceScale, int quantityScale, String quote, int quoteScale, String base)
     {

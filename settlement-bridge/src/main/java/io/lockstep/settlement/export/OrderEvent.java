@@ -1,21 +1,23 @@
 package io.lockstep.settlement.export;
 
-/** The things that happen to an order, with their codes in the two kinds of order records. */
+/** The order lifecycle events, with their codes in auth.113 and auth.118. */
 enum OrderEvent
 {
     ACCEPTED("NEWO", "NEWO"),
     ACTIVATED("TRIG", "TRIG"),
     AMENDED("CHME", "REME"),
-    /** By self-trade prevention. */
+    /** Reduced by self-trade prevention. */
     DECREMENTED("CHMO", "REMA"),
     REPLACED("REME", "REME"),
     PARTLY_FILLED("PARF", "PARF"),
     FILLED("FILL", "FILL"),
-    /** The rest of a quote quantity buys no further lot. In auth.118 a FILL must name a trade. */
+    /**
+     * The remaining quote quantity is less than one lot. In auth.118 a FILL must name a trade, so this is an expiry.
+     */
     BUDGET_SPENT("FILL", "EXPI"),
     CANCELLED("CAME", "CAME"),
     CANCELLED_BY_VENUE("CAMO", "CAMO"),
-    /** Accepted at first, and rejected when it was to enter the book. */
+    /** Accepted, but rejected later on entering the book. */
     REJECTED("CAMO", "REMO"),
     EXPIRED("EXPI", "EXPI");
 

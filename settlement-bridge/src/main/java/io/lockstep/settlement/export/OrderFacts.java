@@ -8,9 +8,7 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 
-/**
- * An open order: what its later events do not repeat, and how much of it is left. Single-threaded.
- */
+/** The export's state of an open order: the terms that later events do not repeat, and its remaining quantity. */
 final class OrderFacts
 {
     static final long NONE = Long.MIN_VALUE;
@@ -28,9 +26,9 @@ final class OrderFacts
     final long displayQuantity;
     final long expireTimeNs;
     final long acceptedNs;
-    /** Since when it queues at its price. */
+    /** The order's time priority at its price level. */
     long priorityNs;
-    /** When an iceberg last showed its next part, at the end of the queue. */
+    /** When an iceberg last refreshed its displayed quantity, and so moved to the back of the queue. */
     long requeuedNs;
     long cumQuoteAmount;
     long price;
@@ -38,7 +36,7 @@ final class OrderFacts
     long leavesQuantity;
     boolean isWaiting;
     boolean isOver;
-    /** The quantity that has been taken from the part which an iceberg shows. */
+    /** Quantity consumed from an iceberg's current displayed slice. */
     private long takenFromPart;
 
     OrderFacts(final OrderAcceptedDecoder order, final long timeNs, final boolean isWaiting)
@@ -106,7 +104,7 @@ final class OrderFacts
         priorityNs = timeNs;
     }
 
-    /** The quantity that the book shows of this order. */
+    /** Returns the quantity that is visible in the book. */
     long displayedQuantity()
     {
         final boolean rests = TimeInForce.GTC == timeInForce || TimeInForce.GTD == timeInForce;
@@ -117,7 +115,7 @@ final class OrderFacts
         return NONE == displayQuantity ? leavesQuantity : Math.min(displayQuantity - takenFromPart, leavesQuantity);
     }
 
-    /** A resting order loses this quantity from the part that it shows. */
+    /** Consumes a resting order's displayed quantity. An iceberg whose slice is used up refreshes and requeues. */
     void takeFromDisplayed(final long taken, final long timeNs)
     {
         takenFromPart += taken;

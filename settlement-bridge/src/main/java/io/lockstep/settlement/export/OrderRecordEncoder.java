@@ -13,9 +13,9 @@ interface OrderRecordEncoder
     {
     }
 
-    /** {@code fill} is null unless the order has traded. */
+    /** @param fill null unless this record is a trade. */
     String encode(long sequence, long timeNs, OrderFacts order, OrderEvent event, Fill fill);
 
-    /** Null when this kind of record leaves the reject out. */
+    /** Returns null if this format has no record for the reject. */
     String encodeReject(long sequence, long timeNs, CommandRejectedDecoder reject);
 }

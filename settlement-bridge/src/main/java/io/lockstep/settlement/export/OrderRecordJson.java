@@ -14,7 +14,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
 /**
- * An order record in JSON, with the element names of the ISO 20022 message for order books, auth.113. Single-threaded.
+ * Encodes order records as JSON, with the element names of the ISO 20022 order book message auth.113. Single-threaded.
  */
 final class OrderRecordJson implements OrderRecordEncoder
 {

@@ -38,9 +38,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * A record for each thing that happens to an order. Keeps the orders that are open. Single-threaded.
- */
+/** Exports one record per order lifecycle event. Single-threaded. */
 final class OrderRecords implements DayRecords
 {
     private final EventListener listener = new RecordListener();
@@ -51,7 +49,7 @@ final class OrderRecords implements DayRecords
     private RecordedEvent event;
     private Consumer<String> target;
     private int recordInEvent;
-    /** The order that is arriving at the book in this command, or null. */
+    /** The aggressor order of the current command, or null. */
     private OrderFacts taker;
 
     OrderRecords(final Function<Markets, OrderRecordEncoder> encoderFactory)
@@ -70,7 +68,7 @@ final class OrderRecords implements DayRecords
         EventDispatcher.dispatch(view, listener);
         if (0 != view.header().lastOfCommand())
         {
-            // Not before: what is left of a hold is given back in an event of its own after the last fill.
+            // Not earlier: an event after the last fill may still release the order's remaining hold.
             over.forEach((order) -> open.remove(order.orderId));
             over.clear();
             taker = null;
@@ -150,7 +148,7 @@ final class OrderRecords implements DayRecords
     private void closed(final OrderClosedDecoder order)
     {
         final OrderFacts facts = open.get(order.orderId());
-        // The fill before said so already.
+        // An order that its last fill has closed needs no further record.
         if (!facts.isOver)
         {
             finish(facts);
@@ -159,7 +157,7 @@ final class OrderRecords implements DayRecords
         }
     }
 
-    /** Who ended it: its owner, time and the order's own terms, or the market. */
+    /** Classifies a close by its cause: the owner, the order's own terms, the venue, or a late rejection. */
     private static OrderEvent endOf(final CloseReason reason)
     {
         return switch (reason)

@@ -3,9 +3,7 @@ package io.lockstep.settlement.export;
 import io.lockstep.client.event.EventView;
 import org.agrona.DirectBuffer;
 
-/**
- * One event where it was recorded. A flyweight: good until the next one. Single-threaded.
- */
+/** A flyweight over one replayed event, valid until the next event. Single-threaded. */
 public final class RecordedEvent
 {
     private final EventView view = new EventView();
@@ -15,11 +13,8 @@ public final class RecordedEvent
     private long chainHash;
 
     /**
-     * @param source      that holds the event.
-     * @param eventOffset of its SBE message header.
-     * @param eventLength of it, chain hash included.
-     * @param hash        of it, unsigned.
-     * @return this.
+     * @param eventOffset of the SBE message header.
+     * @param eventLength including the chain hash.
      */
     public RecordedEvent wrap(
         final DirectBuffer source, final int eventOffset, final int eventLength, final long hash)
@@ -32,25 +27,18 @@ public final class RecordedEvent
         return this;
     }
 
-    /**
-     * @return what it says.
-     */
     public EventView view()
     {
         return view;
     }
 
-    /**
-     * @return its hash, unsigned.
-     */
+    /** Returns the chain hash, unsigned. */
     public long chainHash()
     {
         return chainHash;
     }
 
-    /**
-     * @return a copy of its bytes.
-     */
+    /** Returns a copy of the encoded event. */
     public byte[] bytes()
     {
         final byte[] bytes = new byte[length];

@@ -5,9 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/**
- * Times as the law wants them: UTC, with microseconds. Stateless.
- */
+/** Formats timestamps for regulatory records: UTC, with microseconds. */
 final class Times
 {
     private static final long SECOND_NS = 1_000_000_000;

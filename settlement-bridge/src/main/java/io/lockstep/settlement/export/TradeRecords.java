@@ -5,9 +5,7 @@ import io.lockstep.sbe.event.TradeDecoder;
 
 import java.util.function.Consumer;
 
-/**
- * Trades as CSV, a line each. Single-threaded.
- */
+/** Exports one CSV line per trade. Single-threaded. */
 final class TradeRecords implements DayRecords
 {
     static final String HEADER = "trade_id,time,symbol,price,quantity,quote_amount,taker_side,buyer_account," +
@@ -26,7 +24,7 @@ final class TradeRecords implements DayRecords
         }
         final TradeDecoder trade = event.view().trade();
         final Markets.Instrument instrument = markets.instrument(trade.instrumentId());
-        // None of the texts can have a comma: codes and symbols are checked by the core.
+        // No field needs quoting: the core allows no comma in codes and symbols.
         target.accept(String.join(",",
             Long.toString(trade.tradeId()),
             Times.text(event.view().header().clusterTimeNs()),

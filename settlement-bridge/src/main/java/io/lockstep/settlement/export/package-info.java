@@ -1,4 +1,2 @@
-/**
- * Records for people and authorities, made from the recorded events: order records and trades, by day.
- */
+/** Daily exports for auditors and regulators, derived from the recorded events: trades, order records and changes. */
 package io.lockstep.settlement.export;

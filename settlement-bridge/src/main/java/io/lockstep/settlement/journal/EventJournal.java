@@ -38,17 +38,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 
 /**
- * Chronicle Queue of events. The only class that knows Chronicle.
+ * The local event journal, a Chronicle Queue. No other class depends on Chronicle.
  * <p>
- * One excerpt per event:
+ * Each event is one excerpt:
  * <pre>
- *   | eventSeq 8 | endPosition 8 | chainId 8 | length 4 | CRC32C 4 | event bytes |
+ * | eventSeq 8 | endPosition 8 | chainId 8 | length 4 | CRC32C 4 | event bytes |
  * </pre>
- * Chronicle has no checksums, and a page lost in a power cut hides all that follows it. So the last good excerpt is the
- * checkpoint, every excerpt is checked when it is read, and on any doubt the whole content is thrown away: a new
- * generation folder is begun, which the readers move to.
+ * Chronicle has no checksums, and a page lost in a power failure hides all later excerpts. So every read checks the
+ * CRC, and the last valid excerpt is the checkpoint. On any corruption the whole journal is discarded: a new generation
+ * directory is started, and readers switch to it.
  * <p>
- * One thread appends, discards and purges; each reader belongs to its own thread.
+ * One thread appends, discards and purges. Each reader belongs to one thread.
  */
 public final class EventJournal implements AutoCloseable
 {
@@ -59,7 +59,7 @@ public final class EventJournal implements AutoCloseable
     private static final int LENGTH_OFFSET = 24;
     private static final int CRC_OFFSET = 28;
     private static final int BLOCK_LENGTH = 16 * 1024 * 1024;
-    /** Excerpts before the end that are read back when the journal is opened. */
+    /** Number of trailing excerpts that are verified when the journal is opened. */
     private static final int CHECKED_ON_OPEN = 65_536;
 
     private final Path directory;
@@ -76,7 +76,7 @@ public final class EventJournal implements AutoCloseable
     private volatile long lastEventSeq;
     private SinkPosition last = SinkPosition.EMPTY;
 
-    /** One generation. Its files go when the journal and the last reader have let go of it, never under a reader. */
+    /** One generation of the queue. It is reference-counted, so that its files are never deleted under a reader. */
     private static final class Content
     {
         private final long generation;
@@ -116,12 +116,7 @@ public final class EventJournal implements AutoCloseable
         this.clock = clock;
     }
 
-    /**
-     * Open what is there, or begin. Content that fails its checks is thrown away.
-     *
-     * @param directory of the journal; made when missing.
-     * @return the journal.
-     */
+    /** Opens or creates the journal. A corrupt journal is discarded. */
     public static EventJournal open(final Path directory)
     {
         return open(directory, RollCycles.TEN_MINUTELY, SystemTimeProvider.INSTANCE);
@@ -153,41 +148,30 @@ public final class EventJournal implements AutoCloseable
         return journal;
     }
 
-    /**
-     * @return the last event held and the chain it belongs to; empty when there is none. For the appending thread.
-     */
+    /** Returns the position after the last event, or {@link SinkPosition#EMPTY}. For the appending thread only. */
     public SinkPosition last()
     {
         return last;
     }
 
-    /**
-     * @return sequence of the last event held, 0 when there is none.
-     */
+    /** Returns 0 if the journal is empty. */
     public long lastEventSeq()
     {
         return lastEventSeq;
     }
 
-    /**
-     * @return sequence of the first event held, 0 when there is none.
-     */
+    /** Returns 0 if the journal is empty. */
     public long firstEventSeq()
     {
         return firstEventSeq;
     }
 
     /**
-     * Add the next event.
+     * Appends the next event.
      *
-     * @param buffer      that holds the event.
-     * @param offset      of its SBE message header.
-     * @param length      of the event, bytes.
-     * @param eventSeq    of the event; must follow the last one.
-     * @param endPosition of the event stream after it.
-     * @param chainHash   of the event.
-     * @param chainId     of the stream.
-     * @throws JournalDamagedException when the event does not follow, or cannot be read back.
+     * @param offset of the event's SBE message header.
+     * @param endPosition the event stream's position after the event.
+     * @throws JournalDamagedException when the event does not follow the last one, or cannot be read back.
      */
     public void append(
         final DirectBuffer buffer,
@@ -225,9 +209,7 @@ public final class EventJournal implements AutoCloseable
         lastEventSeq = eventSeq;
     }
 
-    /**
-     * Throw everything away and begin again, empty. Readers notice through {@link Reader#isCurrent()}.
-     */
+    /** Discards all events and starts a new generation. Readers detect this with {@link Reader#isCurrent()}. */
     public void discard()
     {
         final long generation = newestGeneration() + 1;
@@ -246,11 +228,7 @@ public final class EventJournal implements AutoCloseable
         }
     }
 
-    /**
-     * Delete the roll cycles that hold only events up to a sequence. The cycle being written stays.
-     *
-     * @param eventSeq that every sink holds.
-     */
+    /** Deletes the roll cycles that hold no event after {@code eventSeq}. The current cycle is always kept. */
     public void purge(final long eventSeq)
     {
         final NavigableSet<Long> cycles = cycles();
@@ -292,9 +270,7 @@ public final class EventJournal implements AutoCloseable
         }
     }
 
-    /**
-     * @return a sleeper for one reader's thread, which {@link #wakeReaders} wakes.
-     */
+    /** Returns a sleeper for one reader thread; {@link #wakeReaders} wakes it. */
     public Sleeper newSleeper()
     {
         final Sleeper sleeper = new Sleeper();
@@ -302,15 +278,13 @@ public final class EventJournal implements AutoCloseable
         return sleeper;
     }
 
-    /** Call this after a run of appends, so that the readers take it as one batch. */
+    /** Call this after a run of appends, so that readers see the run as one batch. */
     public void wakeReaders()
     {
         sleepers.forEach(Sleeper::wake);
     }
 
-    /**
-     * @return a reader of what is there now, to be used by one thread and closed by it.
-     */
+    /** Returns a reader of the current generation. One thread must use it and close it. */
     public Reader reader()
     {
         return new Reader(content);
@@ -386,9 +360,7 @@ public final class EventJournal implements AutoCloseable
         }
     }
 
-    /**
-     * Find the last good excerpt: read on from some way before the end until nothing is left.
-     */
+    /** Finds the last valid excerpt by scanning the last {@link #CHECKED_ON_OPEN} excerpts. */
     private void recover()
     {
         try (Reader reader = reader())
@@ -424,8 +396,8 @@ public final class EventJournal implements AutoCloseable
     }
 
     /**
-     * A hole left by a lost page hides what is appended after it: prove once per opening that the new end can be
-     * reached from the old one.
+     * Checks, once per open, that the first new excerpt is reachable from the old end. A hole left by a lost page would
+     * hide everything appended after it.
      */
     private void readBack(final long eventSeq, final long index)
     {
@@ -454,9 +426,7 @@ public final class EventJournal implements AutoCloseable
         return (int)crc.getValue();
     }
 
-    /**
-     * A reader with its own place in the journal. Checks CRC, sequence and chain of what it reads. Single-threaded.
-     */
+    /** A cursor that verifies the CRC, sequence number and chain hash of each event. Single-threaded. */
     public final class Reader implements AutoCloseable
     {
         private final Content source;
@@ -476,19 +446,14 @@ public final class EventJournal implements AutoCloseable
             tailer.singleThreadedCheckDisabled(true);
         }
 
-        /**
-         * @return whether this is still the journal's content; if not, close and take a new reader.
-         */
+        /** Returns false once the journal has been discarded; then close this reader and open a new one. */
         public boolean isCurrent()
         {
             return source == content;
         }
 
         /**
-         * Go to an event.
-         *
-         * @param eventSeq that {@link #next()} shall return.
-         * @return false when the journal does not hold it.
+         * Positions the reader so that {@link #next()} returns the given event. Returns false if the journal lacks it.
          */
         public boolean seek(final long eventSeq)
         {
@@ -542,8 +507,9 @@ public final class EventJournal implements AutoCloseable
         }
 
         /**
-         * @return the next event, or null when there is none yet.
-         * @throws JournalDamagedException when it fails a check.
+         * Returns the next event, or null if none is available yet.
+         *
+         * @throws JournalDamagedException when the event fails verification.
          */
         public SettlementEvent next()
         {

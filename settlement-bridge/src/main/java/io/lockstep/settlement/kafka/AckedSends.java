@@ -23,19 +23,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Sends records and waits until all are acknowledged. One thread sends and waits; acknowledgements come on the
- * producer's thread.
+ * Sends Kafka records and awaits their acknowledgements. One thread sends and waits; callbacks run on the producer's
+ * thread.
  * <p>
- * The first record to each partition is acknowledged before others follow it, and the first after a long pause too. A
- * broker forgets a producer that was quiet for a day, and then takes any of several batches in flight for the first, as
- * it does with a topic just made. Offsets of a partition that is {@link #expect}ed must be dense from there. A
- * higher offset means another writer, and a lower one means that the brokers lost acknowledged records.
+ * The first record to a partition, and the first after a long idle period, is acknowledged before more are sent. A
+ * broker has no sequence state for a new topic or an expired producer id, and would accept in-flight batches out of
+ * order.
+ * <p>
+ * After {@link #expect}, a partition's offsets must be consecutive. A higher offset means another writer, and a lower
+ * one means that the brokers lost acknowledged records.
  */
 final class AckedSends
 {
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(60);
-    /** Well below the day after which a broker forgets a producer (producer.id.expiration.ms). */
+    /** Well below producer.id.expiration.ms, which is one day by default. */
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long ANY_OFFSET = -1;
     /** Acknowledgements unpark the waiting thread; this only paces the checks for a stall. */
@@ -49,10 +51,10 @@ final class AckedSends
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private volatile long sent;
     private volatile Thread waiter;
-    /** A send has failed, so not all will be acknowledged. */
+    /** Set when a send has failed, so that waiting for all acknowledgements is futile. */
     private volatile boolean isBroken;
 
-    /** Records that can be waited for together. */
+    /** Records that can be awaited together. */
     static final class Group
     {
         private final AtomicInteger missing;
@@ -63,7 +65,7 @@ final class AckedSends
         }
     }
 
-    /** A partition. */
+    /** The send state of one partition. */
     private static final class Target
     {
         private boolean isKnown;
@@ -88,25 +90,19 @@ final class AckedSends
         return producer;
     }
 
-    /**
-     * @param partition that nobody else writes to.
-     * @param offset    that its next record must get.
-     */
+    /** Sets the offset that the next record must get, in a partition that has no other writer. */
     void expect(final TopicPartition partition, final long offset)
     {
         target(partition.topic(), partition.partition()).nextOffset = offset;
     }
 
-    /**
-     * @param partition that was expected.
-     * @return offset that its next record must get.
-     */
+    /** Returns the offset that the partition's next record must get. */
     long expected(final TopicPartition partition)
     {
         return target(partition.topic(), partition.partition()).nextOffset;
     }
 
-    /** Asked for every record, so it makes no object for the question. */
+    /** Called for every record, so it avoids allocating a TopicPartition as the key. */
     private Target target(final String topic, final int partition)
     {
         final List<Target> ofTopic = targets.computeIfAbsent(topic, (name) -> new ArrayList<>());
@@ -149,7 +145,7 @@ final class AckedSends
         }
         catch (final RuntimeException ex)
         {
-            // The producer was closed because of an earlier record: that one's failure says more.
+            // An earlier failure closed the producer; report that root cause instead.
             checkFailure();
             throw ex;
         }
@@ -162,7 +158,7 @@ final class AckedSends
         {
             failure.compareAndSet(null, exception);
             isBroken = true;
-            // Else the producer would send what follows the lost records, and leave a gap.
+            // Otherwise the producer would send the records after the failed ones, and leave a gap.
             producer.close(Duration.ZERO);
             LockSupport.unpark(waiter);
             return;
@@ -185,19 +181,19 @@ final class AckedSends
             return new KafkaException(
                 metadata + " acknowledged where offset " + expectedOffset + " was expected: another writer");
         }
-        // The newest record now hides the gap, so reading the tail again would not find it.
+        // The newest record now hides the gap, so reopening the sink would not detect it.
         return new SinkHaltedException(metadata.topic() + " has lost acknowledged records, or was deleted and made " +
             "anew: partition " + metadata.partition() + " went back from offset " + expectedOffset + " to " +
             metadata.offset() + "; fill it again: settlement rebuild-topic " + metadata.topic());
     }
 
-    /** Wait for all. */
+    /** Blocks until every sent record is acknowledged. */
     void await() throws Exception
     {
         await(() -> acked.get() == sent);
     }
 
-    /** Wait for some; others may still be on their way. */
+    /** Blocks until the group is acknowledged; later records may still be in flight. */
     void await(final Group group) throws Exception
     {
         await(() -> 0 == group.missing.get());
@@ -244,9 +240,7 @@ final class AckedSends
         }
     }
 
-    /**
-     * @return whether all that was sent is acknowledged within the timeout.
-     */
+    /** Returns whether every sent record is acknowledged within the timeout. */
     boolean drain(final Duration timeout)
     {
         waiter = Thread.currentThread();

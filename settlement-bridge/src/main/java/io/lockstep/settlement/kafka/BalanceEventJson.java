@@ -7,18 +7,14 @@ import io.lockstep.client.event.ReferenceData;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A balance leg as the JSON of {@code balance.events}. Amounts are strings, because they exceed what a JSON number can
- * hold in most readers: once as decimals of the asset, once raw in minor units. Single-threaded.
+ * Encodes a balance leg as a JSON record of {@code balance.events}. Amounts are strings, because most JSON parsers
+ * cannot hold 64-bit numbers. Each appears twice: as a decimal, and in minor units. Single-threaded.
  */
 public final class BalanceEventJson
 {
     private final StringBuilder out = new StringBuilder(512);
 
-    /**
-     * @param leg   to write. None of its strings needs escaping: ids and codes are checked by the core.
-     * @param asset of the leg.
-     * @return UTF-8 JSON.
-     */
+    /** Returns UTF-8 JSON. No string needs escaping, because the core validates ids and codes. */
     public byte[] encode(final LedgerLeg leg, final ReferenceData.Asset asset)
     {
         out.setLength(0);

@@ -8,18 +8,17 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The brokers' time: the append time of a record in the lease topic, advanced by {@link System#nanoTime()}. Records are
- * stamped with it, so the timestamp limit of their topic fences a late request whatever this machine's clock shows.
- * Single-threaded.
+ * Estimates the brokers' time: the append time of a lease record, advanced by {@link System#nanoTime()}. Records carry
+ * this time, so their topic's timestamp limit fences late requests regardless of this machine's clock. Single-threaded.
  */
 public final class BrokerClock
 {
-    /** The brokers reject a record whose timestamp is older. */
+    /** The topics' message.timestamp.before.max.ms: the brokers reject older records. */
     static final long REJECTED_AFTER_MS = 10_000;
-    /** The clocks of two brokers may differ by this much. */
+    /** Maximum tolerated clock skew between two brokers. */
     static final long SKEW_MS = 2_000;
 
-    /** Bounds the wait for a timestamp from before the brokers' clocks were set back. */
+    /** Bounds the wait when the brokers' clocks have been set back since a timestamp was taken. */
     private static final long MAX_WAIT_MS = REJECTED_AFTER_MS + WriterLease.USABLE_MS + SKEW_MS;
     private static final long WAIT_STEP_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long DRIFT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
@@ -40,30 +39,21 @@ public final class BrokerClock
         return 0 != baseMs;
     }
 
-    /**
-     * @return milliseconds since the epoch.
-     */
+    /** Returns the brokers' time since the epoch. */
     public long nowMs()
     {
         return baseMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - baseNs);
     }
 
-    /**
-     * @return true when it was never set, or may have drifted since.
-     */
+    /** Returns true if the clock was never set, or may have drifted since. */
     public boolean isStale()
     {
         return !isSet() || System.nanoTime() - baseNs > DRIFT_INTERVAL_NS;
     }
 
     /**
-     * Set it from the next renewal of the lease. A probe record makes a holder reopen, so one is written only when the
-     * topic is silent.
-     *
-     * @param lease    partition of the lease topic.
-     * @param tails    to read it.
-     * @param producer to write the probe.
-     * @throws Exception when the brokers do not answer.
+     * Sets the clock from the next lease renewal. A probe record forces the lease holder to reopen, so one is written
+     * only if no renewal arrives.
      */
     public void synchronise(
         final TopicPartition lease, final TopicTails tails, final Producer<byte[], byte[]> producer) throws Exception
@@ -82,12 +72,10 @@ public final class BrokerClock
     }
 
     /**
-     * Wait until every broker rejects a timestamp. Requests of an earlier session may still be in the network or in a
-     * broker's socket buffer, and would be appended after the partition's end was read.
+     * Waits until every broker rejects the given timestamp as too old. Until then, a request of an earlier session may
+     * still be in the network or a socket buffer, and be appended after the partition's end was read.
      *
      * @param timestampMs of the newest record that may be in flight.
-     * @param listener    called while waiting.
-     * @throws Exception when interrupted, or from the listener.
      */
     public void awaitRejection(final long timestampMs, final WaitListener listener) throws Exception
     {

@@ -44,12 +44,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * Tries the broker features that the bridge relies on, with the bridge's own classes, in scratch topics. Each probe
- * returns a detail for the report, and throws when the feature is missing. Single-threaded.
+ * Tests the broker features that the bridge relies on, using the bridge's own classes on scratch topics. Each probe
+ * returns a detail for the report, and throws if the feature is missing. Single-threaded.
  */
 public final class BrokerProbes implements AutoCloseable
 {
-    /** Begins the names of scratch topics and groups. */
+    /** Name prefix of scratch topics and consumer groups. */
     public static final String PREFIX = "lockstep-check-";
 
     private static final String CLOCKS = "clocks";
@@ -73,9 +73,8 @@ public final class BrokerProbes implements AutoCloseable
     private boolean hasGroup;
 
     /**
-     * @param configuration of the bridge.
-     * @param admin         connected; the caller closes it.
-     * @param runId         makes the scratch names unique.
+     * @param admin closed by the caller.
+     * @param runId makes the scratch names unique.
      */
     public BrokerProbes(final SettlementConfiguration configuration, final Admin admin, final String runId)
     {
@@ -96,7 +95,7 @@ public final class BrokerProbes implements AutoCloseable
         }
     }
 
-    /** Whether a request fails in the given way. Other failures are thrown. */
+    /** Returns whether a request fails with the given exception. Other failures are rethrown. */
     private static boolean failsWith(final Class<? extends Exception> failure, final Future<?> request) throws Exception
     {
         try
@@ -119,7 +118,7 @@ public final class BrokerProbes implements AutoCloseable
         return new TopicPartition(prefix + topic, partition);
     }
 
-    /** The bridge's real topics are only described. */
+    /** Checks permissions and layout of the bridge's real topics, without changing them. */
     public String existingTopics() throws Exception
     {
         final Map<String, TopicDescription> existing = new TreeMap<>();
@@ -149,7 +148,7 @@ public final class BrokerProbes implements AutoCloseable
         return existing.size() + " of " + KafkaTopics.ALL.size() + " exist";
     }
 
-    /** Deletes a topic that does not exist yet, so that none is created that cannot be removed. */
+    /** Tests the delete permission on a missing topic, so that no topic is created that cannot be removed. */
     public String scratchRights() throws Exception
     {
         try
@@ -172,7 +171,7 @@ public final class BrokerProbes implements AutoCloseable
         return KafkaTopics.ALL.size() + " topics, replication " + configuration.kafkaReplication();
     }
 
-    /** A wrong setting must be corrected, and the settings of the fence must be reported. */
+    /** Checks that a wrong topic setting can be corrected, and that the brokers report the fencing settings. */
     public String topicSettings() throws Exception
     {
         admin.incrementalAlterConfigs(Map.of(
@@ -183,7 +182,7 @@ public final class BrokerProbes implements AutoCloseable
         return "altered and read back";
     }
 
-    /** Sets the clock that later probes stamp their records with. */
+    /** Tests the lease, and sets the clock for the records of later probes. */
     public String writerLease() throws Exception
     {
         final TopicPartition partition = partition(KafkaTopics.WRITER, 0);
@@ -209,7 +208,7 @@ public final class BrokerProbes implements AutoCloseable
         {
             final TopicPartition partition = partition(CLOCKS, info.partition());
             final long beforeMs = System.currentTimeMillis();
-            // A broker that keeps the create time shows as decades behind.
+            // A broker that ignores LogAppendTime returns this create time of 1.
             final long offset = producer.send(new ProducerRecord<>(partition.topic(), info.partition(), 1L, null,
                 new byte[1])).get(TIMEOUT_S, TimeUnit.SECONDS).offset();
             final long afterMs = System.currentTimeMillis();
@@ -225,11 +224,11 @@ public final class BrokerProbes implements AutoCloseable
         return "ms ahead of this machine, by broker: " + leastAheadMs;
     }
 
-    /** A record that is older than the limit must be rejected, or a former writer is not fenced. */
+    /** Checks that the brokers reject an expired record. Otherwise a former writer is not fenced. */
     public String timestampLimit() throws Exception
     {
         final long ageMs = BrokerClock.REJECTED_AFTER_MS + BrokerClock.SKEW_MS;
-        // This topic's offsets do not matter to later probes, should the record be accepted.
+        // If the record is accepted, it does no harm: no later probe depends on this topic's offsets.
         final ProducerRecord<byte[], byte[]> late = new ProducerRecord<>(
             prefix + KafkaTopics.BALANCE_RESULTS, 0, clock.nowMs() - ageMs, null, new byte[1]);
         require(failsWith(InvalidTimestampException.class, producer.send(late)), "a record that is " + ageMs +
@@ -237,7 +236,7 @@ public final class BrokerProbes implements AutoCloseable
         return "a record that is " + ageMs + " ms old is rejected";
     }
 
-    /** Idempotent writes with acks=all get dense offsets, and are found again from the settled end and by time. */
+    /** Checks that idempotent writes get consecutive offsets, and can be read back by time up to the settled end. */
     public String writeAndResume() throws Exception
     {
         final List<TopicPartition> partitions =
@@ -274,7 +273,7 @@ public final class BrokerProbes implements AutoCloseable
         return record;
     }
 
-    /** Operations are readable whichever codec their producer uses. */
+    /** Checks that balance.operations is readable with every compression codec that a producer may use. */
     public String compression() throws Exception
     {
         final TopicPartition partition = partition(KafkaTopics.BALANCE_OPERATIONS, 0);
@@ -299,7 +298,7 @@ public final class BrokerProbes implements AutoCloseable
         return String.join(", ", CODECS);
     }
 
-    /** A committed offset keeps its metadata, and only the partition's owner can commit. */
+    /** Checks that a committed offset keeps its metadata, and that a non-member cannot commit. */
     public String consumerGroup() throws Exception
     {
         final TopicPartition partition = partition(KafkaTopics.BALANCE_OPERATIONS, 0);

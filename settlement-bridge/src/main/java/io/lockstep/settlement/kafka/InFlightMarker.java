@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Tells the next session of this bridge whether records may still be in flight. It is memory-mapped, so it survives a
- * killed process. Losing it only costs a wait: the lease then assumes that records are in flight. Single-threaded.
+ * Records for this bridge's next session whether Kafka records may still be in flight. It is memory-mapped, so it
+ * survives a killed process. Losing it costs only a wait, because the lease then assumes records in flight.
+ * Single-threaded.
  */
 final class InFlightMarker
 {
-    /** All records are acknowledged. */
+    /** Sentinel timestamp: no record is in flight. */
     static final long NONE = 0;
 
     private static final String FILE_NAME = "kafka-in-flight.dat";
@@ -23,13 +24,13 @@ final class InFlightMarker
 
     private final ByteBuffer buffer;
 
-    /** Lasts as long as the process. */
+    /** Creates a marker on the heap, which does not survive the process. */
     InFlightMarker()
     {
         buffer = ByteBuffer.allocate(LENGTH);
     }
 
-    /** In the bridge's own folder, which a sink outside a bridge does not have. */
+    /** Maps the marker in the journal directory. Without that directory, as outside a bridge, it uses the heap. */
     static InFlightMarker open(final Path directory) throws IOException
     {
         return Files.isDirectory(directory) ? new InFlightMarker(directory) : new InFlightMarker();
@@ -42,14 +43,14 @@ final class InFlightMarker
         {
             if (file.size() < LENGTH)
             {
-                // On a full disk a store into a sparse mapping raises SIGBUS.
+                // Allocate the blocks now: on a full disk, a write to a sparse mapping raises SIGBUS.
                 file.write(ByteBuffer.allocate(LENGTH), 0);
             }
             buffer = file.map(FileChannel.MapMode.READ_WRITE, 0, LENGTH);
         }
     }
 
-    /** False when the lease record was written without this file, which is then out of date. */
+    /** Returns false if the lease record was written without updating this marker, which is then stale. */
     boolean covers(final long leaseOffset)
     {
         return leaseOffset < buffer.getLong(LEASE_END_OFFSET);
@@ -60,7 +61,7 @@ final class InFlightMarker
         buffer.putLong(LEASE_END_OFFSET, leaseOffset + 1);
     }
 
-    /** Of the newest record that may be in flight, or {@link #NONE}. */
+    /** Returns the timestamp of the newest record that may be in flight, or {@link #NONE}. */
     long timestampMs()
     {
         return buffer.getLong(TIMESTAMP_OFFSET);

@@ -13,12 +13,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * How every client of this module reaches the brokers. Stateless.
- */
+/** The connection and security settings shared by all Kafka clients of the bridge and its tools. */
 public final class KafkaClients
 {
-    /** Of a call with all its retries. */
+    /** Timeout of one API call, including its retries. */
     static final int API_TIMEOUT_MS = 15_000;
 
     private static final int REQUEST_TIMEOUT_MS = 10_000;
@@ -28,17 +26,13 @@ public final class KafkaClients
     {
     }
 
-    /**
-     * @param configuration with the brokers.
-     * @param settings      of the client besides, name and value in turn.
-     * @return all settings of the client.
-     */
+    /** Returns the common client settings plus the given ones, which alternate between name and value. */
     public static Map<String, Object> settings(final SettlementConfiguration configuration, final Object... settings)
     {
         final Map<String, Object> all = new HashMap<>();
         all.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, configuration.kafkaBootstrap());
         all.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
-        // Nobody reads the clients' hundreds of figures over JMX, and they take a tenth of a bridge's start.
+        // Disable JMX: registering the clients' unused metrics takes a tenth of the bridge's start-up time.
         all.put(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
         for (int i = 0; i < settings.length; i += 2)
         {
@@ -48,20 +42,12 @@ public final class KafkaClients
         return all;
     }
 
-    /**
-     * @param configuration with the brokers.
-     * @return a client whose calls time out.
-     */
     public static Admin admin(final SettlementConfiguration configuration)
     {
         return Admin.create(settings(configuration, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS));
     }
 
-    /**
-     * @param configuration with the brokers.
-     * @param group         to join.
-     * @return settings of the consumer that reads operations.
-     */
+    /** Returns the settings of the consumer of balance.operations. */
     public static Map<String, Object> groupSettings(final SettlementConfiguration configuration, final String group)
     {
         return settings(configuration,
@@ -70,7 +56,7 @@ public final class KafkaClients
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
             ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed",
-            // A process that dies holds up its partitions for this long.
+            // The partitions of a dead process stay unread for this long.
             ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, GROUP_TIMEOUT_MS,
             ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, GROUP_TIMEOUT_MS,
             ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class,

@@ -33,32 +33,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Writes events to Kafka, once in effect.
+ * Writes events to Kafka exactly once in effect.
  * <p>
- * Of each batch first reference.data and balance.events are written and acknowledged, then engine.outputs. So the last
- * record of engine.outputs is the position, and what the others hold beyond it is not written again. Within a session
- * the idempotent producer neither loses, doubles nor reorders. A new session fences the earlier ones by the
- * {@link WriterLease}, and resumes from the {@link SettledEnds} of the partitions. Single-threaded.
+ * A batch is written to reference.data and balance.events first, and to engine.outputs only after those are
+ * acknowledged. So the last record of engine.outputs is the sink's position, and records that the other topics hold
+ * beyond it are not written again. Within a session, the idempotent producer prevents loss, duplicates and reordering.
+ * A new session fences earlier ones with the {@link WriterLease}, and resumes from the {@link SettledEnds} of the
+ * partitions. Single-threaded.
  */
 public final class KafkaSink implements EventSink
 {
-    /** Moments at which a test may make the sink fail. */
+    /** Points at which a test can inject a failure. */
     public enum FailPoint
     {
-        /** Some legs of a batch were sent, none may have arrived. */
+        /** Some balance legs of a batch are sent, but not necessarily acknowledged. */
         BALANCES_SENT,
-        /** All legs of a batch are durable, none of its events is. */
+        /** The balance legs are acknowledged, but their events are not yet in engine.outputs. */
         BALANCES_DURABLE,
-        /** All events of a batch were sent, not all may have arrived. */
+        /** The events are sent to engine.outputs, but not necessarily acknowledged. */
         OUTPUTS_SENT
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
-    /** A send that blocks longer, for want of metadata or memory, is given up: the sink's way on is to be reopened. */
+    /** A send that blocks longer on metadata or buffer memory fails, and the sink is reopened. */
     private static final int MAX_BLOCK_MS = 5_000;
-    /** Few enough that the broker has work while others are made, and enough for large requests. */
+    /** Events per chunk of a batch: small enough to pipeline chunks, large enough for efficient requests. */
     private static final int PART_EVENTS = 500;
-    /** Without it the first record leaves alone, and a part costs the broker several requests instead of one. */
+    /** Without a linger the first record is sent alone, and a chunk takes several requests instead of one. */
     private static final int LINGER_MS = 1;
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
     private static final long END_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
@@ -77,20 +78,15 @@ public final class KafkaSink implements EventSink
     private byte[] eventSeqText;
     private long timestampMs;
     private long endSeenNs;
-    /** Null until this session may write. */
+    /** Null until this session holds the lease. */
     private WrittenRecords written;
     private TopicTails tails;
     private AckedSends sends;
     private String otherWriter;
     private SinkPosition held;
-    /** Why a person must look before anything more is written, or null. */
+    /** A pending halt, to be thrown when the sink is next opened; or null. */
     private SinkHaltedException halt;
 
-    /**
-     * @param configuration with the brokers.
-     * @param status        to tell when the broker is slow.
-     * @param owner         name of this bridge, the same after it was started again.
-     */
     public KafkaSink(final SettlementConfiguration configuration, final SinkStatus status, final String owner)
     {
         this(configuration, status, owner, (point) ->
@@ -99,10 +95,9 @@ public final class KafkaSink implements EventSink
     }
 
     /**
-     * @param configuration with the brokers.
-     * @param status        to tell when the broker is slow.
-     * @param owner         name of this bridge, the same after it was started again.
-     * @param failPoints    called at each point; may throw.
+     * @param status updated when the brokers are slow.
+     * @param owner this bridge's name as a lease holder; stable across restarts.
+     * @param failPoints called at each fail point; may throw.
      */
     public KafkaSink(
         final SettlementConfiguration configuration,
@@ -145,9 +140,7 @@ public final class KafkaSink implements EventSink
         return takeTurn();
     }
 
-    /**
-     * @param topics to delete, with a blank between them; empty for all that are made from events.
-     */
+    /** @param topics space-separated names, or empty for all topics that are derived from events. */
     @Override
     public void wipe(final String topics) throws Exception
     {
@@ -202,7 +195,7 @@ public final class KafkaSink implements EventSink
         lease.renew();
     }
 
-    /** One of the open producer's own totals, such as request-total. Any thread may ask while the sink stays open. */
+    /** Returns a producer metric such as request-total. Callable from any thread while the sink is open. */
     public long producerTotal(final String metric)
     {
         return sends.producer().metrics().entrySet().stream()
@@ -211,10 +204,6 @@ public final class KafkaSink implements EventSink
             .mapToLong((entry) -> ((Number)entry.getValue().metricValue()).longValue()).findFirst().orElseThrow();
     }
 
-    /**
-     * @param configuration with the brokers.
-     * @return settings of the producer by which events are written.
-     */
     public static Map<String, Object> producerSettings(final SettlementConfiguration configuration)
     {
         return KafkaClients.settings(configuration,
@@ -229,7 +218,7 @@ public final class KafkaSink implements EventSink
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
     }
 
-    /** An event follows its balances when they are acknowledged. Those of the next events are on their way by then. */
+    /** Pipelines a batch in chunks: a chunk's events are sent once its balance legs are acknowledged. */
     @Override
     public void write(final List<SettlementEvent> batch) throws Exception
     {
@@ -239,7 +228,7 @@ public final class KafkaSink implements EventSink
         }
         catch (final SinkHaltedException ex)
         {
-            // No event of the batch is to blame, so the sink halts when it is opened again.
+            // No event of the batch caused this, so halt on reopening rather than retry the events singly.
             halt = ex;
             throw new KafkaException(ex.getMessage(), ex);
         }
@@ -266,7 +255,7 @@ public final class KafkaSink implements EventSink
     {
         sends.await();
         lease.onAcknowledged();
-        // The offsets of the acknowledgements have shown that nothing was emptied.
+        // The acknowledged offsets prove that no topic was truncated.
         endSeenNs = System.nanoTime();
     }
 
@@ -316,8 +305,8 @@ public final class KafkaSink implements EventSink
     }
 
     /**
-     * What a broker acknowledged is in its system's page cache, which outlives the broker. Against a power cut it has
-     * replicas, not syncs.
+     * Returns the acknowledged position. Acknowledged records are in the page cache, which survives a broker crash;
+     * against a power failure Kafka relies on replication, not fsync.
      */
     @Override
     public SinkPosition check() throws Exception
@@ -330,9 +319,7 @@ public final class KafkaSink implements EventSink
         return held;
     }
 
-    /**
-     * A topic that somebody empties while nothing happens would otherwise be found empty with the next event only.
-     */
+    /** Detects that engine.outputs was truncated while the exchange is idle. Otherwise only the next event would. */
     private void requireWhatWasWritten()
     {
         if (System.nanoTime() - endSeenNs < END_INTERVAL_NS)
@@ -351,7 +338,7 @@ public final class KafkaSink implements EventSink
         }
     }
 
-    /** The latest of each key is what is in force. */
+    /** Returns the compaction key of a reference event: the latest record per key is the current value. */
     private byte[] referenceKey()
     {
         final int templateId = view.templateId();
@@ -406,9 +393,7 @@ public final class KafkaSink implements EventSink
         return RecordHeaders.text(id);
     }
 
-    /**
-     * The event stays in engine.outputs, with the reason in a header; nothing is made from it.
-     */
+    /** Writes the event to engine.outputs with the reason in a header, but derives no other records from it. */
     @Override
     public void skip(final SettlementEvent event, final String reason) throws Exception
     {

@@ -13,24 +13,24 @@ import java.util.Set;
  */
 public final class KafkaTopics
 {
-    /** Every event, SBE; its tail is the position. */
+    /** Every event, in SBE. The last record is the sink's position. */
     public static final String ENGINE_OUTPUTS = "engine.outputs";
-    /** Every balance leg, JSON. */
+    /** Every balance leg, in JSON. */
     public static final String BALANCE_EVENTS = "balance.events";
-    /** Deposits and withdrawals in. */
+    /** Incoming deposit and withdrawal requests. */
     public static final String BALANCE_OPERATIONS = "balance.operations";
-    /** What became of them. */
+    /** One result per record of balance.operations. */
     public static final String BALANCE_RESULTS = "balance.operations.results";
-    /** Assets, instruments, their states and fees, SBE, compacted: what a restarted sink needs to write amounts. */
+    /** Assets, instruments, their status and fees, in SBE; compacted. A restarted sink needs it to format amounts. */
     public static final String REFERENCE_DATA = "reference.data";
-    /** Which bridge writes; a lease that it renews. */
+    /** The writer lease. */
     public static final String WRITER = "settlement.writer";
-    /** What can be filled again. */
+    /** The topics that can be rebuilt from the event stream. */
     static final List<String> MADE_FROM_EVENTS = List.of(ENGINE_OUTPUTS, BALANCE_EVENTS, REFERENCE_DATA);
-    /** Partitions of the topics about balances, as the bridge makes them. */
+    /** Partition count with which the bridge creates the balance topics. */
     public static final int BALANCE_PARTITIONS = 4;
 
-    /** Nothing depends on the number of partitions of these. */
+    /** Topics that work with any partition count. */
     static final Set<String> ANY_PARTITIONS = Set.of(BALANCE_OPERATIONS, BALANCE_RESULTS);
     static final List<String> ALL =
         List.of(ENGINE_OUTPUTS, BALANCE_EVENTS, REFERENCE_DATA, WRITER, BALANCE_OPERATIONS, BALANCE_RESULTS);
@@ -50,7 +50,7 @@ public final class KafkaTopics
     static Map<String, String> settings(final String topic, final SettlementConfiguration configuration)
     {
         final Map<String, String> settings = new HashMap<>();
-        // Under a broker's own values for these two, an acknowledged record may be lost with one replica.
+        // With the brokers' defaults for these two, losing one replica could lose acknowledged records.
         settings.put(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false");
         settings.put(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
             Integer.toString((configuration.kafkaReplication() + 1) / 2));
@@ -77,7 +77,7 @@ public final class KafkaTopics
         {
             case REFERENCE_DATA ->
                 settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
-            // Its end is the sink's position, so it is never deleted, whatever the broker does by default.
+            // The last record is the sink's position, so it must never expire, whatever the brokers' default.
             case ENGINE_OUTPUTS ->
             {
                 settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE);

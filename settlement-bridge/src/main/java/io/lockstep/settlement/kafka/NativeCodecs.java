@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Chooses the folder into which the snappy and zstd codecs unpack their native libraries. Their default is the
- * temporary folder, which hardened hosts and containers mount noexec. The lz4 codec falls back to Java by itself.
+ * Chooses the directory into which the snappy and zstd codecs unpack their native libraries. They default to the
+ * temporary directory, which hardened hosts and containers mount noexec. The lz4 codec falls back to pure Java.
  */
 public final class NativeCodecs
 {
@@ -24,11 +24,7 @@ public final class NativeCodecs
     }
 
     /**
-     * For the process that owns journal.dir. Its folder there is emptied, because a killed bridge leaves its libraries
-     * behind.
-     *
-     * @param configuration with the folders.
-     * @throws IOException when journal.dir cannot be written.
+     * Prefers a directory under journal.dir, and empties it first, because a killed bridge leaves its libraries behind.
      */
     public static void prepareBridge(final SettlementConfiguration configuration) throws IOException
     {
@@ -37,11 +33,7 @@ public final class NativeCodecs
         choose(List.of(Files.createDirectories(ownDir), temporaryDir(), Path.of(configuration.aeronDir())));
     }
 
-    /**
-     * For a process that exits normally, and so deletes its libraries.
-     *
-     * @param configuration with the folders.
-     */
+    /** Prefers the temporary directory: a tool exits normally, and so deletes its libraries. */
     public static void prepareTool(final SettlementConfiguration configuration)
     {
         choose(List.of(temporaryDir(), configuration.journalDir(), Path.of(configuration.aeronDir())));
@@ -52,7 +44,7 @@ public final class NativeCodecs
         return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
-    /** A folder that the operator has set stays. */
+    /** Uses the first candidate that allows execution, unless the operator has set the system property. */
     private static void choose(final List<Path> candidates)
     {
         final Path folder = candidates.stream().filter(NativeCodecs::allowsExecution).findFirst().orElse(null);
@@ -74,7 +66,7 @@ public final class NativeCodecs
         }
     }
 
-    /** On a noexec mount, access(2) denies execution whatever the file's mode. */
+    /** On a noexec mount, access(2) denies execution regardless of the file's mode. */
     private static boolean allowsExecution(final Path folder)
     {
         try

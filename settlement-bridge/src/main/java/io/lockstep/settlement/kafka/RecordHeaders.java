@@ -6,25 +6,23 @@ import org.apache.kafka.common.header.Header;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
-/**
- * Headers of our records: decimal text in ASCII, so that any tool can show them; hashes are unsigned. Stateless.
- */
+/** The headers of the bridge's Kafka records. Numbers are ASCII decimals, so that any tool can display them. */
 public final class RecordHeaders
 {
-    /** Sequence of the event. */
+    /** The event's sequence number. */
     public static final String EVENT_SEQ = "eventSeq";
-    /** SBE template of the event. */
+    /** The event's SBE template id. */
     public static final String TEMPLATE_ID = "templateId";
-    /** Hash of the event, unsigned. */
+    /** The event's chain hash, unsigned. */
     public static final String CHAIN_HASH = "chainHash";
-    /** Chain of the event, unsigned. */
+    /** The event stream's chain id, unsigned. */
     public static final String CHAIN_ID = "chainId";
-    /** Position of the event stream after the event. */
+    /** The event stream's position after the event. */
     public static final String POSITION = "position";
-    /** Place of a balance leg in its event. */
+    /** The index of a balance leg within its event. */
     public static final String LEG = "leg";
 
-    /** Why an operator had the event left out of the other topics, UTF-8. */
+    /** The operator's reason for skipping the event, in UTF-8. */
     public static final String SKIPPED = "skipped";
 
     private static final byte[][] SMALL = IntStream.range(0, 128).mapToObj(RecordHeaders::text).toArray(byte[][]::new);
@@ -33,7 +31,6 @@ public final class RecordHeaders
     {
     }
 
-    /** The value of a header. */
     static byte[] text(final long value)
     {
         return Long.toString(value).getBytes(StandardCharsets.US_ASCII);
@@ -44,17 +41,16 @@ public final class RecordHeaders
         return Long.toUnsignedString(value).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Of templates and legs, which every record names, the text is there already. */
+    /** Returns cached text for small values, such as template ids and leg indexes. */
     static byte[] smallText(final int value)
     {
         return value < SMALL.length ? SMALL[value] : text(value);
     }
 
     /**
-     * @param record to look at.
-     * @param name   of the header.
-     * @return its value; unsigned ones in two's complement.
-     * @throws IllegalArgumentException when it is missing or not a number.
+     * Parses a numeric header. Unsigned values are returned in two's complement.
+     *
+     * @throws IllegalArgumentException when the header is missing or not a number.
      */
     public static long get(final ConsumerRecord<?, ?> record, final String name)
     {

@@ -49,9 +49,9 @@ public final class SettledEnds
     }
 
     /**
-     * @param admin to ask the replicas.
-     * @param tails to ask the leader.
-     * @param clock that is set.
+     * @param admin queries the replicas.
+     * @param tails queries the leader.
+     * @param clock must be set already.
      */
     public SettledEnds(final Admin admin, final TopicTails tails, final BrokerClock clock)
     {
@@ -61,10 +61,9 @@ public final class SettledEnds
     }
 
     /**
-     * @param partitions whose earlier writer is fenced.
-     * @param listener   called while waiting.
-     * @return the settled end offset of each.
-     * @throws Exception when one does not settle in time.
+     * Returns the settled end offset of each partition. Their previous writer must be fenced already.
+     *
+     * @throws Exception when an end does not settle within the timeout.
      */
     public Map<TopicPartition, Long> await(final Collection<TopicPartition> partitions, final WaitListener listener)
         throws Exception
@@ -87,7 +86,7 @@ public final class SettledEnds
         return ends;
     }
 
-    /** Returns the obstacle, or null once the end is in the map. */
+    /** Puts the partition's end into the map and returns null, or returns the reason why it is not settled. */
     private String settle(final TopicPartition partition, final Map<TopicPartition, Long> ends) throws Exception
     {
         try
@@ -139,7 +138,8 @@ public final class SettledEnds
             }
             catch (final ExecutionException ex)
             {
-                // Redpanda's followers do not answer. Raft never elects one with a stale tail over a committed term.
+                // Redpanda's followers reject this query. Raft never elects a follower with a stale tail over a
+                // committed term.
                 if (!(ex.getCause() instanceof NotLeaderOrFollowerException))
                 {
                     throw ex;

@@ -42,7 +42,7 @@ public final class TopicProvisioner
     private static final Logger LOG = LoggerFactory.getLogger(TopicProvisioner.class);
     private static final long VISIBLE_WITHIN_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long VISIBLE_POLL_MS = 20;
-    /** Without these a broker appends a late request of a former writer. */
+    /** Without these settings a broker would append a late request of a former writer. */
     private static final List<String> FENCE_SETTINGS =
         List.of(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG);
 
@@ -50,16 +50,12 @@ public final class TopicProvisioner
     private final SettlementConfiguration configuration;
     private final String prefix;
 
-    /**
-     * @param admin         connected.
-     * @param configuration with replicas and retention.
-     */
     public TopicProvisioner(final Admin admin, final SettlementConfiguration configuration)
     {
         this(admin, configuration, "");
     }
 
-    /** The prefix goes before the name of each topic, in requests and in messages. */
+    /** The prefix is prepended to each topic name, in requests and in messages. */
     TopicProvisioner(final Admin admin, final SettlementConfiguration configuration, final String prefix)
     {
         this.admin = admin;
@@ -68,8 +64,9 @@ public final class TopicProvisioner
     }
 
     /**
-     * @throws SinkHaltedException when a topic cannot be made fit for use.
-     * @throws Exception           when the brokers do not answer.
+     * Creates missing topics, corrects their settings, and checks their layout.
+     *
+     * @throws SinkHaltedException when a topic is unusable and cannot be corrected.
      */
     public void ensure() throws Exception
     {
@@ -98,7 +95,7 @@ public final class TopicProvisioner
             }
             catch (final ExecutionException ex)
             {
-                // Its subclasses, such as too few brokers or a missing right, may heal and are retried.
+                // Its subclasses, such as too few brokers or a missing permission, may be transient and are retried.
                 if (InvalidConfigurationException.class == ex.getCause().getClass())
                 {
                     throw new SinkHaltedException("Kafka rejects the settings of " + topic.getKey() + ": " +
@@ -118,7 +115,7 @@ public final class TopicProvisioner
             .configs(KafkaTopics.settings(topic, configuration));
     }
 
-    /** The keys have no prefix. */
+    /** Returns the descriptions by topic name, without the prefix. */
     Map<String, TopicDescription> describe(final Collection<String> topics) throws Exception
     {
         final Map<String, TopicDescription> described = new TreeMap<>();
@@ -151,13 +148,13 @@ public final class TopicProvisioner
         }
     }
 
-    /** Of the partition that has the fewest. */
+    /** Returns the lowest replica count among the topic's partitions. */
     private static int replicas(final TopicDescription topic)
     {
         return topic.partitions().stream().mapToInt((partition) -> partition.replicas().size()).min().orElseThrow();
     }
 
-    /** A topic that is older than the bridge has the broker's defaults, under which records are lost. */
+    /** A topic that the bridge did not create has the brokers' defaults, which can lose records. */
     void correctSettings(final Map<String, TopicDescription> topics) throws Exception
     {
         final Map<String, Map<String, String>> changes = deviations(topics);
@@ -194,7 +191,7 @@ public final class TopicProvisioner
         }
     }
 
-    /** The wanted values by topic. A setting that the broker lacks is none: Raft replaces the ISR in Redpanda. */
+    /** Returns the settings to correct, by topic. Settings that the broker lacks are ignored: Redpanda has no ISR. */
     private Map<String, Map<String, String>> deviations(final Map<String, TopicDescription> topics) throws Exception
     {
         final Map<String, Map<String, String>> deviations = new TreeMap<>();
@@ -225,8 +222,8 @@ public final class TopicProvisioner
     }
 
     /**
-     * Retention is the operator's choice, here or in Kafka. The longer time counts, because deleted records do not come
-     * back. A default is nobody's choice.
+     * The operator may set retention in the bridge or in Kafka. The longer one wins, because deletion is irreversible.
+     * The bridge's default never overrides a value in Kafka.
      */
     private static boolean isKeptLongEnough(final long wantedMs, final long foundMs)
     {
@@ -235,9 +232,9 @@ public final class TopicProvisioner
     }
 
     /**
-     * @param topics that are about to be written.
-     * @throws SinkHaltedException when one of them would accept a late record.
-     * @throws Exception           when the brokers do not answer.
+     * Checks the fencing settings of topics before they are written.
+     *
+     * @throws SinkHaltedException when a topic would accept a late record.
      */
     public void requireFence(final Collection<String> topics) throws Exception
     {

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Reads the last records of partitions. A writer resumes only from an end that {@link SettledEnds} returned.
+ * Reads the last records of Kafka partitions. A writer may resume only from an end that {@link SettledEnds} returned.
  * Single-threaded.
  */
 public final class TopicTails implements AutoCloseable
@@ -38,9 +38,6 @@ public final class TopicTails implements AutoCloseable
 
     private final KafkaConsumer<byte[], byte[]> consumer;
 
-    /**
-     * @param configuration with the brokers.
-     */
     public TopicTails(final SettlementConfiguration configuration)
     {
         consumer = new KafkaConsumer<>(KafkaClients.settings(configuration,
@@ -48,21 +45,21 @@ public final class TopicTails implements AutoCloseable
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
             // A truncated log must fail the read, not end it early.
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none",
-            // A fetch at the end of one partition must not hold up the next.
+            // A fetch at the end of one partition must not delay the fetch from the next.
             ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10,
             ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, KafkaClients.API_TIMEOUT_MS),
             new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /** The high watermark. */
+    /** Returns the high watermark. */
     long endOffset(final TopicPartition partition)
     {
         return consumer.endOffsets(List.of(partition)).get(partition);
     }
 
     /**
-     * A leader answers a fetch between its high watermark and its log end offset with no records, and one beyond that
-     * with an error. So the error proves that its log ends at the offset.
+     * Returns whether the leader's log ends at the offset. A fetch between the high watermark and the log end offset
+     * returns no records, but one beyond the log end is out of range; that error is the proof.
      */
     boolean isLogEnd(final TopicPartition partition, final long offset)
     {
@@ -77,7 +74,7 @@ public final class TopicTails implements AutoCloseable
         }
     }
 
-    /** The newest of the first records fetched from an offset on, or null when none comes in time. */
+    /** Polls once from an offset. Returns the last record fetched, or null on timeout. */
     ConsumerRecord<byte[], byte[]> next(final TopicPartition partition, final long from, final Duration timeout)
     {
         consumer.assign(List.of(partition));
@@ -86,12 +83,7 @@ public final class TopicTails implements AutoCloseable
         return records.isEmpty() ? null : records.get(records.size() - 1);
     }
 
-    /**
-     * @param partition of engine.outputs.
-     * @param end       its end offset.
-     * @return position that its last record tells.
-     * @throws Exception when it cannot be read.
-     */
+    /** Returns the sink position in the last record of engine.outputs before {@code end}. */
     SinkPosition position(final TopicPartition partition, final long end) throws Exception
     {
         final ConsumerRecord<byte[], byte[]> last = last(partition, end);
@@ -116,12 +108,7 @@ public final class TopicTails implements AutoCloseable
             new Checkpoint(eventSeq, RecordHeaders.get(last, RecordHeaders.POSITION), chainHash));
     }
 
-    /**
-     * @param partition to look at.
-     * @param end       its end offset.
-     * @return its last record, or null when there is none.
-     * @throws Exception when it cannot be read.
-     */
+    /** Returns the last record before {@code end}, or null if there is none. */
     ConsumerRecord<byte[], byte[]> last(final TopicPartition partition, final long end) throws Exception
     {
         final long begin = consumer.beginningOffsets(List.of(partition)).get(partition);
@@ -131,7 +118,7 @@ public final class TopicTails implements AutoCloseable
         }
         consumer.assign(List.of(partition));
         ConsumerRecord<byte[], byte[]> last = null;
-        // Offsets need not be dense, so look further back until something is there.
+        // Offsets can have gaps, so widen the window until it holds a record.
         for (long distance = 1; null == last && end - distance >= begin; distance *= 16)
         {
             last = lastFrom(partition, end - distance, end);
@@ -170,15 +157,7 @@ public final class TopicTails implements AutoCloseable
         }
     }
 
-    /**
-     * Read the last few records.
-     *
-     * @param partition to look at.
-     * @param count     of records, at most.
-     * @param end       offset that the last of them is before.
-     * @param handler   told of each, in order.
-     * @throws Exception when they cannot be read.
-     */
+    /** Passes at most the last {@code count} records before {@code end} to the handler, in order. */
     void read(
         final TopicPartition partition, final int count, final long end,
         final Consumer<ConsumerRecord<byte[], byte[]>> handler) throws Exception
@@ -188,13 +167,7 @@ public final class TopicTails implements AutoCloseable
         readFrom(partition, Math.max(begin, end - count), end, handler);
     }
 
-    /**
-     * @param partition   to read.
-     * @param timestampMs of the oldest records that are wanted.
-     * @param end         offset to stop at, exclusive.
-     * @param handler     called for each record, in order.
-     * @throws Exception when they cannot be read.
-     */
+    /** Passes the records at or after a timestamp, and before offset {@code end}, to the handler in order. */
     public void readSince(
         final TopicPartition partition, final long timestampMs, final long end,
         final Consumer<ConsumerRecord<byte[], byte[]>> handler) throws Exception
@@ -215,12 +188,10 @@ public final class TopicTails implements AutoCloseable
     }
 
     /**
-     * @param partition of engine.outputs.
-     * @param end       its end offset.
-     * @param newest    position that its last record tells.
-     * @param eventSeq  of an earlier event.
-     * @return the position after that event, or that before the first when it is not where it should be.
-     * @throws Exception when it cannot be read.
+     * Returns the position after an earlier event of engine.outputs, or the start of the chain if that event is not at
+     * its expected offset.
+     *
+     * @param newest the position in the last record before {@code end}.
      */
     SinkPosition positionAfter(
         final TopicPartition partition, final long end, final SinkPosition newest, final long eventSeq)
@@ -232,13 +203,7 @@ public final class TopicTails implements AutoCloseable
             new SinkPosition(newest.chainId(), Checkpoint.START);
     }
 
-    /**
-     * @param partition of reference.data.
-     * @param end       its end offset.
-     * @param target    learns what it holds.
-     * @return number of its newest event, 0 when it holds none.
-     * @throws Exception when it cannot be read.
-     */
+    /** Loads reference.data into {@code target}. Returns its highest eventSeq, or 0 if it is empty. */
     long referenceData(final TopicPartition partition, final long end, final ReferenceData target) throws Exception
     {
         final long begin = consumer.beginningOffsets(List.of(partition)).get(partition);

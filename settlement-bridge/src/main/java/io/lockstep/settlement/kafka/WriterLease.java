@@ -15,33 +15,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The right to write to the topics: a lease in a topic of its own, which its holder renews every second.
+ * The exclusive right to write to the topics: a lease in its own topic, which the holder renews every second.
  * <p>
- * A claim counts only at the offset that its writer expected, so the first of two concurrent claims wins. All other
- * records carry the {@link BrokerClock}'s time, and the brokers reject old ones. A session starts writing only when the
- * records of every earlier session are acknowledged or too old. Only the clocks of the brokers need to agree.
- * Single-threaded.
+ * A claim is valid only at the offset that its writer expected, so the first of two concurrent claims wins. Data
+ * records carry the {@link BrokerClock}'s time, and the brokers reject old ones. A session starts writing only once the
+ * records of all earlier sessions are acknowledged or expired. Only the brokers' clocks need to agree. Single-threaded.
  * <p>
- * Transactions would fence too. But readers that do not ask for committed records would then see a batch twice whenever
- * a bridge was killed in it.
+ * Kafka transactions would fence too, but read_uncommitted consumers would see a batch twice whenever a bridge was
+ * killed in the middle of it.
  */
 final class WriterLease
 {
-    /** The time of records runs ahead of the last renewal by at most this. */
+    /** How long after a renewal the holder may still timestamp records. */
     static final long USABLE_MS = 5_000;
 
     private static final long USABLE_NS = TimeUnit.MILLISECONDS.toNanos(USABLE_MS);
     private static final long EXPIRES_AFTER_NS =
         TimeUnit.MILLISECONDS.toNanos(USABLE_MS + BrokerClock.REJECTED_AFTER_MS + BrokerClock.SKEW_MS);
     private static final long RENEWED_EVERY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Of these at least one counts: a record that does not is written only when its writer saw none for long. */
+    /** Enough to include a valid claim: a bridge risks an invalid one only after it has long seen no valid one. */
     private static final int RECORDS_READ = 64;
     private static final long TAKE_TIMEOUT_MS = 10_000;
     private static final long RENEWAL_TIMEOUT_MS = 2_000;
     private static final long RELEASE_TIMEOUT_MS = 1_000;
     private static final String HELD = "held";
     private static final String FREE = "free";
-    /** Expects an impossible offset, so it never counts as a claim. */
+    /** Expects an impossible offset, so it is never a valid claim. */
     private static final byte[] PROBE = "-1 clock probe".getBytes(StandardCharsets.UTF_8);
 
     private final TopicPartition partition;
@@ -68,9 +67,7 @@ final class WriterLease
         }
     }
 
-    /**
-     * @param owner name of this bridge, the same after it was started again.
-     */
+    /** @param owner this bridge's name; stable across restarts. */
     WriterLease(final TopicPartition partition, final String owner, final InFlightMarker inFlight)
     {
         this.partition = partition;
@@ -78,7 +75,7 @@ final class WriterLease
         this.inFlight = inFlight;
     }
 
-    /** A record that only asks for the brokers' time. */
+    /** Returns a record that only serves to learn the brokers' time. */
     static ProducerRecord<byte[], byte[]> probe(final TopicPartition partition)
     {
         return new ProducerRecord<>(partition.topic(), partition.partition(), null, PROBE);
@@ -95,12 +92,10 @@ final class WriterLease
     }
 
     /**
-     * Take the lease if it is free, has run out, or is this bridge's already. {@link #awaitFence} must follow.
+     * Acquires the lease if it is free, expired or already this bridge's. Call {@link #awaitFence} afterwards.
      *
-     * @param tails       to read it by.
-     * @param newProducer to write it by from now on.
-     * @return who has it instead, or null when this bridge has it.
-     * @throws Exception when Kafka does not answer.
+     * @param newProducer used for all later lease records.
+     * @return the other holder's name, or null if this bridge now holds the lease.
      */
     String take(final TopicTails tails, final Producer<byte[], byte[]> newProducer) throws Exception
     {
@@ -138,7 +133,7 @@ final class WriterLease
         }
     }
 
-    /** Wait until no unacknowledged record of this bridge's last session can be appended. */
+    /** Waits until no unacknowledged record of this bridge's last session can still be appended. */
     void awaitFence(final WaitListener listener) throws Exception
     {
         clock.awaitRejection(inFlight.timestampMs(), listener);
@@ -183,7 +178,7 @@ final class WriterLease
         isHeld = stored.offset() == nextOffset;
         nextOffset = stored.offset() + 1;
         sentNs = renewalSentNs;
-        // Early releases of Redpanda 25.3 leave the append time out, and the producer then reports the create time.
+        // Early releases of Redpanda 25.3 omit the append time, and the producer then reports the create time.
         if (stored.timestamp() != renewalTimestampMs)
         {
             clock.set(stored.timestamp(), sentNs);
@@ -191,9 +186,9 @@ final class WriterLease
     }
 
     /**
-     * Go on holding it. This blocks only when the last renewal is too old to write under.
+     * Renews the lease when that is due. Blocks only if the last renewal is too old to write under.
      *
-     * @throws Exception when another bridge has the lease, or Kafka does not answer.
+     * @throws Exception when another bridge has the lease, or Kafka does not respond.
      */
     void renew() throws Exception
     {
@@ -218,15 +213,14 @@ final class WriterLease
     }
 
     /**
-     * Renew, and note that records are about to be sent.
+     * Renews the lease, marks records as in flight, and returns the timestamp that they must carry.
      *
-     * @return the timestamp that they must carry.
-     * @throws Exception when another bridge has the lease, or Kafka does not answer.
+     * @throws Exception when another bridge has the lease, or Kafka does not respond.
      */
     long stamp() throws Exception
     {
         renew();
-        // Read before the age is checked, so that a pause between the two cannot extend the lease.
+        // Read the clock before checking the age, so that a pause between the two cannot extend the lease.
         final long timestampMs = clock.nowMs();
         final long ageNs = System.nanoTime() - sentNs;
         if (ageNs > USABLE_NS)
@@ -238,13 +232,13 @@ final class WriterLease
         return timestampMs;
     }
 
-    /** Every record that was stamped is acknowledged. */
+    /** Call this once every stamped record is acknowledged. */
     void onAcknowledged()
     {
         inFlight.clear();
     }
 
-    /** Let another bridge have it at once, unless records may be in flight. */
+    /** Releases the lease, unless records may be in flight: then it must expire instead. */
     void release() throws Exception
     {
         if (isHeld && InFlightMarker.NONE == inFlight.timestampMs())

@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * How far each topic has come, as it says itself. A topic may hold more than engine.outputs, because it is written
- * first: then that is not written again. It may hold less, after it was deleted or a broker lost its end: then the sink
- * begins so far back that it is filled again. Single-threaded.
+ * Determines, when a session starts, which records each topic already holds. A topic may be ahead of engine.outputs,
+ * because it is written first; those records are not written again. It may be behind, if it was deleted or a broker
+ * lost its tail; the sink then starts early enough to refill it. Single-threaded.
  */
 final class WrittenRecords
 {
-    /** All that the sink writes. */
+    /** All partitions that the sink writes events to. */
     static final List<TopicPartition> PARTITIONS = KafkaTopics.MADE_FROM_EVENTS.stream()
         .flatMap((topic) -> IntStream.range(0, KafkaTopics.partitions(topic))
         .mapToObj((partition) -> new TopicPartition(topic, partition))).toList();
@@ -34,9 +34,9 @@ final class WrittenRecords
     private static final TopicPartition REFERENCE = new TopicPartition(KafkaTopics.REFERENCE_DATA, 0);
     private static final long NO_LEG = -1;
     private static final int LEGS_PER_EVENT = 16;
-    /** Where the ends of the topics are compared. */
+    /** Number of trailing events of engine.outputs whose legs are compared with balance.events. */
     private static final int EVENTS_COMPARED = 1_024;
-    /** Most events of a batch: what was on its way to several partitions may have reached any of them. */
+    /** Upper bound of batch.max.events. A partition with a lost tail is refilled from one full batch earlier. */
     private static final int MAX_BATCH = 10_000;
 
     private final TopicTails tails;
@@ -48,10 +48,8 @@ final class WrittenRecords
     private long chainId;
 
     /**
-     * @param tails         to read by.
-     * @param ends          settled, of all {@link #PARTITIONS}.
-     * @param referenceData learns what is in force.
-     * @throws Exception when they cannot be read.
+     * @param ends the settled end offsets of all {@link #PARTITIONS}.
+     * @param referenceData reloaded from reference.data.
      */
     WrittenRecords(final TopicTails tails, final Map<TopicPartition, Long> ends, final ReferenceData referenceData)
         throws Exception
@@ -77,7 +75,7 @@ final class WrittenRecords
         }
         final boolean hadReference = ends.get(REFERENCE) > 0;
         final long complete = hadReference && hadLegs ? completeUntil() : 0;
-        // Legs of a first batch may be there although none of its events is.
+        // The first batch's legs may be stored without any of its events, so use the chain id of the legs.
         start = complete == newest.eventSeq() ? new SinkPosition(chainId, newest.checkpoint()) :
             tails.positionAfter(OUTPUTS, outputsEnd, newest, complete);
         if (start.eventSeq() < newest.eventSeq())
@@ -92,7 +90,7 @@ final class WrittenRecords
         final ConsumerRecord<byte[], byte[]> last = tails.last(balances, end);
         if (null == last)
         {
-            // Those that were there have been kept for as long as they should.
+            // A partition that once had records has lost them to retention, so they are not written again.
             return 0 == end ? NO_LEG : legKey(newest.eventSeq(), LEGS_PER_EVENT - 1);
         }
         final long itsChainId = RecordHeaders.get(last, RecordHeaders.CHAIN_ID);
@@ -131,7 +129,7 @@ final class WrittenRecords
         return complete;
     }
 
-    /** The same choice as Kafka's own partitioner makes for a key, made here because what is skipped depends on it. */
+    /** Matches Kafka's default partitioner. Deduplication needs the partition before the record is sent. */
     static int partition(final byte[] key)
     {
         return Utils.toPositive(Utils.murmur2(key)) % KafkaTopics.BALANCE_PARTITIONS;
@@ -142,7 +140,7 @@ final class WrittenRecords
         return eventSeq * LEGS_PER_EVENT + leg;
     }
 
-    /** Position after which something is missing in a topic. */
+    /** Returns the position up to which every topic is complete. */
     SinkPosition start()
     {
         return start;

@@ -1,4 +1,2 @@
-/**
- * Events into Kafka. The tail of {@code engine.outputs} is the position.
- */
+/** The sink for Kafka. Its position is in the last record of {@code engine.outputs}. */
 package io.lockstep.settlement.kafka;

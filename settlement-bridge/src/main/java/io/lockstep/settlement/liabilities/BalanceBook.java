@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the exchange owes each account after the last event: what is available and what is held. Single-threaded.
+ * Replays events into each account's total balance, available plus held: the exchange's liabilities. Single-threaded.
  */
 final class BalanceBook
 {
@@ -53,7 +53,7 @@ final class BalanceBook
         chainHash = event.chainHash();
     }
 
-    /** Whether nothing is on its way from one account to another. */
+    /** Returns whether the last event ended its command, so that no transfer is half applied. */
     boolean isCommandOver()
     {
         return isCommandOver;
@@ -64,7 +64,7 @@ final class BalanceBook
         return eventSeq;
     }
 
-    /** Balances by account, for each asset; none is 0. */
+    /** Returns the non-zero balances by asset id and account id. */
     Map<Integer, Long2LongHashMap> balances()
     {
         return balances;

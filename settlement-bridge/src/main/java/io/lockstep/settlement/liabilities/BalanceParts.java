@@ -7,12 +7,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Cuts a balance into random parts. In a tree a customer sees the node beside each of its own, and the lowest of those
- * is a single leaf: a part of somebody's balance, not a balance. Single-threaded.
+ * Splits a balance into pseudo-random parts, each a leaf of the Merkle sum tree. A customer's proof reveals sibling
+ * leaves, and this way a sibling is only a part of another customer's balance. Single-threaded.
  */
 final class BalanceParts
 {
-    /** Of every balance. */
+    /** Parts per balance. */
     static final int COUNT = 4;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -21,19 +21,16 @@ final class BalanceParts
     private final Mac mac;
 
     /**
-     * A part of a balance.
+     * One leaf of the tree.
      *
-     * @param amount minor units.
-     * @param salt   that only its owner learns.
-     * @param hash   that stands in the tree.
+     * @param amount in minor units.
+     * @param salt disclosed only to the account's owner.
      */
     record Part(long amount, byte[] salt, byte[] hash)
     {
     }
 
-    /**
-     * @param secret of the exchange; the same secret gives the same parts.
-     */
+    /** @param secret the exchange's secret; the same secret yields the same parts. */
     BalanceParts(final byte[] secret)
     {
         try
@@ -72,7 +69,7 @@ final class BalanceParts
         return mac.doFinal(ByteBuffer.allocate(16).putLong(accountId).putInt(assetId).putInt(use).array());
     }
 
-    /** The upper half of a product: a random number below the balance, all of them equally likely. */
+    /** Maps a random number uniformly to [0, balance), as the upper half of their unsigned product. */
     private static long unsignedHigh(final long random, final long balance)
     {
         return Math.multiplyHigh(random, balance) + (random >> 63 & balance);

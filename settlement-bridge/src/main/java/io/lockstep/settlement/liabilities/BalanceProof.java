@@ -7,21 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A customer's file: their balances, and how each is part of what the exchange says that it owes. Immutable.
- *
- * @param accountId   whose it is.
- * @param assets      that the account has.
- * @param liabilities that were published.
- */
+/** A customer's inclusion proof: their balances, with the Merkle paths to the published liabilities. */
 record BalanceProof(long accountId, List<AssetProof> assets, Liabilities liabilities)
 {
-    /**
-     * The balance of one asset, in parts.
-     *
-     * @param assetId of it.
-     * @param parts   that make up the balance.
-     */
+    /** The parts that add up to the balance of one asset. */
     record AssetProof(int assetId, List<PartProof> parts)
     {
     }
@@ -29,19 +18,18 @@ record BalanceProof(long accountId, List<AssetProof> assets, Liabilities liabili
     /**
      * One part of a balance.
      *
-     * @param amount minor units.
-     * @param salt   with which it was hashed.
-     * @param path   from it to the root of the asset's tree.
+     * @param amount in minor units.
+     * @param path from the leaf to the root of the asset's tree.
      */
     record PartProof(long amount, byte[] salt, List<SumTree.Sibling> path)
     {
     }
 
     /**
-     * Follow each part to the root.
+     * Verifies each part's path against the published root.
      *
-     * @return a line for each asset that the account has.
-     * @throws IllegalArgumentException when a part does not lead there; says which.
+     * @return one line per asset of the account.
+     * @throws IllegalArgumentException when the proof is invalid; the message names the part.
      */
     List<String> check()
     {

@@ -6,8 +6,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * SHA-256 over the parts of a tree, each kind with a first byte of its own, so that none can pass for another.
- * Stateless.
+ * The SHA-256 hashes of the Merkle sum tree. Leaves, inner nodes and the root each have their own prefix byte for
+ * domain separation.
  */
 final class Digest
 {
@@ -21,21 +21,21 @@ final class Digest
     {
     }
 
-    /** Of a part of a balance. The salt keeps others from trying out accounts and amounts. */
+    /** Hashes a leaf: one part of a balance. The salt prevents brute-forcing account and amount. */
     static byte[] part(final byte[] salt, final long accountId, final int assetId, final int part, final long amount)
     {
         return of(ByteBuffer.allocate(1 + salt.length + 24)
             .put(PART).put(salt).putLong(accountId).putInt(assetId).putInt(part).putLong(amount));
     }
 
-    /** Of a node, which has two others below it. */
+    /** Hashes an inner node from its two children. */
     static byte[] node(final long leftSum, final byte[] left, final long rightSum, final byte[] right)
     {
         return of(ByteBuffer.allocate(1 + 2 * (Long.BYTES + LENGTH))
             .put(NODE).putLong(leftSum).put(left).putLong(rightSum).put(right));
     }
 
-    /** Of all that is published. */
+    /** Hashes the whole published statement. */
     static byte[] root(final Liabilities liabilities)
     {
         final MessageDigest digest = sha256();

@@ -4,32 +4,30 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * What the exchange publishes: the sum that it owes of each asset after one event. Immutable.
+ * The published statement: the exchange's total liabilities per asset after one event.
  *
- * @param chainId     of the event chain, unsigned.
- * @param eventSeq    of the last event that counts.
- * @param logPosition of the cluster's log at that event.
- * @param chainHash   of that event, unsigned: it stands for all events up to there.
- * @param timeNs      of that event, nanoseconds since the epoch.
- * @param assets      by their ids.
+ * @param chainId unsigned.
+ * @param eventSeq the last event included.
+ * @param logPosition the cluster log's position at that event.
+ * @param chainHash of that event, unsigned; it commits to all earlier events.
+ * @param timeNs epoch time of that event.
+ * @param assets ordered by asset id.
  */
 record Liabilities(
     String chainId, long eventSeq, long logPosition, String chainHash, long timeNs, List<AssetTotal> assets)
 {
     /**
-     * What is owed of one asset.
+     * The liabilities in one asset.
      *
-     * @param assetId  of it.
-     * @param code     of it.
-     * @param scale    decimals of its minor unit.
-     * @param total    of all balances, minor units.
-     * @param treeHash of the tree that adds them up.
+     * @param scale decimals of the asset's minor unit.
+     * @param total sum of all balances, in minor units.
+     * @param treeHash root hash of the asset's {@link SumTree}.
      */
     record AssetTotal(int assetId, String code, int scale, long total, byte[] treeHash)
     {
     }
 
-    /** One number that stands for all of it. */
+    /** Returns the hexadecimal hash that commits to the whole statement. */
     String root()
     {
         return HexFormat.of().formatHex(Digest.root(this));

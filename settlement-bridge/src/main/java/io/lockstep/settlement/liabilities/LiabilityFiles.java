@@ -23,19 +23,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The files of a proof: one that everybody may see, one that only the exchange may, and one for each customer who asks.
- * Stateless.
+ * Reads and writes the files of a proof: the public statement, the exchange's private balances, and customers'
+ * inclusion proofs.
  */
 final class LiabilityFiles
 {
-    /** For everybody. */
+    /** The published statement. */
     static final String PUBLIC = "liabilities.json";
-    /** The balances by account, and the secret that keeps them apart from the proof. */
+    /** The balances by account, and the secret from which the salts are derived. */
     static final String PRIVATE = "balances.private.csv";
 
     private static final String ROOT = "root";
     private static final String BALANCE = "[0-9]{1,9},[0-9]{1,18},-?[0-9]{1,19}";
-    // Amounts are text, since many programs cannot hold 64 bits in a JSON number.
+    // Amounts are strings, because many JSON parsers cannot hold 64-bit numbers.
     private static final JsonMapper JSON =
         JsonMapper.builder().enable(JsonWriteFeature.WRITE_NUMBERS_AS_STRINGS)
         .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
@@ -73,11 +73,11 @@ final class LiabilityFiles
         }
         final ObjectNode published = JSON.createObjectNode().put(ROOT, liabilities.root());
         published.setAll(JSON.<ObjectNode>valueToTree(liabilities));
-        // Last, because its presence says that the other one is whole.
+        // Written last, because its presence means that the private file is complete.
         Files.write(directory.resolve(PUBLIC), JSON.writeValueAsBytes(published));
     }
 
-    /** An earlier proof may be published: without its secret no customer could get a file for it any more. */
+    /** Moves an earlier proof to a subdirectory. It may be published, and customers' proofs for it need its secret. */
     private static void setAside(final Path directory) throws IOException
     {
         final Path published = directory.resolve(PUBLIC);
@@ -95,7 +95,7 @@ final class LiabilityFiles
         }
     }
 
-    /** Earlier releases wrote no root. */
+    /** Reads the statement and checks its root, which files of earlier releases lack. */
     private static Liabilities readPublic(final Path file) throws IOException
     {
         final String refusal = "is no " + PUBLIC;
@@ -128,7 +128,7 @@ final class LiabilityFiles
         }
     }
 
-    /** Build the trees again from what {@link #write} has left. */
+    /** Rebuilds the trees from the files that {@link #write} created. */
     static LiabilityProof read(final Path directory) throws IOException
     {
         final Liabilities liabilities = readPublic(directory.resolve(PUBLIC));
@@ -148,13 +148,13 @@ final class LiabilityFiles
         return new LiabilityProof(secret, balances, (trees) -> liabilities);
     }
 
-    /** The next line, or null where balances may end. */
+    /** Returns the next line, which must match the pattern; null at the end of the balances. */
     private static String line(final BufferedReader in, final String pattern) throws IOException
     {
         final String line = in.readLine();
         if (null == line ? !BALANCE.equals(pattern) : !line.matches(pattern))
         {
-            // Not the line itself: it may be the secret.
+            // Do not print the line: it may hold the secret.
             throw new IllegalArgumentException(PRIVATE + " was changed: a line must match " + pattern);
         }
         return line;

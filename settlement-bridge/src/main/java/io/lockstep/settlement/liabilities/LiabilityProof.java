@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/**
- * The trees of all assets: what is published of them, and the way from each balance to the root. Immutable.
- */
+/** The Merkle sum trees of all assets, from which the published statement and the inclusion proofs are derived. */
 final class LiabilityProof
 {
     private final BalanceParts parts;
@@ -19,9 +17,9 @@ final class LiabilityProof
     private final Liabilities liabilities;
 
     /**
-     * @param secret   from which the salts come.
-     * @param balances by account, for each asset; none is 0.
-     * @param publish  makes what is published.
+     * @param secret source of the salts.
+     * @param balances non-zero balances by asset id and account id.
+     * @param publish builds the statement from the trees.
      */
     LiabilityProof(
         final byte[] secret,
@@ -53,7 +51,7 @@ final class LiabilityProof
         return liabilities;
     }
 
-    /** What a customer gets: everything of their own, and of others sums only. */
+    /** Returns an account's inclusion proof. Of other accounts it reveals only partial sums and hashes. */
     BalanceProof of(final long accountId)
     {
         final List<BalanceProof.AssetProof> assets = new ArrayList<>();

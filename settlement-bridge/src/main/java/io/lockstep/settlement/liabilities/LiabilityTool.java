@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Proves what the exchange owes, and a customer's part of it. Exits with 0 when it is done and holds, 1 when it does
- * not hold or cannot be done, 2 for a bad command line.
+ * The main class of the proof of liabilities: creates the statement, issues a customer's inclusion proof, or verifies
+ * one. Exit codes: 0 on success, 1 when a proof is invalid or cannot be made, 2 for an invalid command line.
  */
 public final class LiabilityTool
 {
@@ -31,11 +31,6 @@ public final class LiabilityTool
     {
     }
 
-    /**
-     * Run, once.
-     *
-     * @param args see the usage.
-     */
     public static void main(final String[] args)
     {
         int exitCode = EXIT_FAILED;

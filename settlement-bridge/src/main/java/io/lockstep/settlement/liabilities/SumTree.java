@@ -5,19 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A Merkle tree whose nodes also have the sum of what is below them. Its leaves stand in the order of their hashes, so
- * their places say nothing. Immutable once built.
+ * A Merkle sum tree: each node also holds the sum of its leaves. Leaves are sorted by hash, so their order leaks
+ * nothing. Immutable once built.
  */
 final class SumTree
 {
     private final List<Node[]> levels = new ArrayList<>();
 
-    /**
-     * A leaf or a node.
-     *
-     * @param sum  of the amounts below it.
-     * @param hash of them.
-     */
+    /** A leaf or an inner node, with the sum of its subtree. */
     record Node(long sum, byte[] hash)
     {
         Node with(final Node right)
@@ -26,19 +21,12 @@ final class SumTree
         }
     }
 
-    /**
-     * The node beside one on the way up.
-     *
-     * @param onLeft whether it is the left one of the two.
-     * @param node   that it is.
-     */
+    /** One step of a Merkle path: the sibling node, and whether it is the left child. */
     record Sibling(boolean onLeft, Node node)
     {
     }
 
-    /**
-     * @param leaves of the tree, one at least.
-     */
+    /** @param leaves at least one. */
     SumTree(final List<Node> leaves)
     {
         Node[] level = leaves.toArray(Node[]::new);
@@ -49,7 +37,7 @@ final class SumTree
             final Node[] above = new Node[(level.length + 1) / 2];
             for (int i = 0; i < above.length; i++)
             {
-                // The last one of an odd number goes up as it is.
+                // An unpaired last node is promoted unchanged.
                 above[i] = 2 * i + 1 < level.length ? level[2 * i].with(level[2 * i + 1]) : level[2 * i];
             }
             levels.add(above);
@@ -62,10 +50,7 @@ final class SumTree
         return levels.get(levels.size() - 1)[0];
     }
 
-    /**
-     * @param hash of a leaf.
-     * @return the nodes beside its way to the root, from below.
-     */
+    /** Returns the Merkle path of the leaf with this hash, from the bottom up. */
     List<Sibling> path(final byte[] hash)
     {
         final Node[] leaves = levels.get(0);
@@ -85,10 +70,9 @@ final class SumTree
     }
 
     /**
-     * @param leaf to begin with.
-     * @param path from it.
-     * @return the root to which the path leads.
-     * @throws ArithmeticException when a sum is no amount: negative, or more than any can be; or a hash is none.
+     * Returns the root to which a leaf and its path lead.
+     *
+     * @throws ArithmeticException when a sum is negative or overflows, or a hash has the wrong length.
      */
     static Node climb(final Node leaf, final List<Sibling> path)
     {
@@ -109,7 +93,7 @@ final class SumTree
         }
         if (Digest.LENGTH != node.hash.length)
         {
-            // A longer or shorter one would move the sums behind it.
+            // A hash of another length would shift the sums in the hashed bytes.
             throw new ArithmeticException("a hash must have " + Digest.LENGTH + " bytes, not " + node.hash.length);
         }
         return node;

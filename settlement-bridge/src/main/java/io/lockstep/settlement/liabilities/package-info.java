@@ -1,5 +1,5 @@
 /**
- * Proof of liabilities: what the exchange owes all customers together, with a file for each by which they can see that
- * their own balance is in the sum.
+ * Proof of liabilities: the exchange's total debt to its customers, with a Merkle proof by which each customer can
+ * verify that their balance is included.
  */
 package io.lockstep.settlement.liabilities;

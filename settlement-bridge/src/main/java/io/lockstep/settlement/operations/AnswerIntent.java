@@ -5,18 +5,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Announces answers to records at or beyond a committed offset. It is the metadata of that offset.
+ * Declares that answers to records at or after a committed offset may exist. It is stored as that offset's metadata.
  *
- * @param oldestMs   timestamp of the oldest such answer.
- * @param newestMs   timestamp of the newest.
- * @param nextOffset end of the records whose answers may be in flight, exclusive.
- * @param count      of those records.
+ * @param oldestMs timestamp of the oldest such answer.
+ * @param newestMs timestamp of the newest.
+ * @param nextOffset exclusive end of the records whose answers may be in flight.
+ * @param count number of those records.
  */
 record AnswerIntent(long oldestMs, long newestMs, long nextOffset, int count)
 {
     private static final Pattern TEXT = Pattern.compile("answering (\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,9})");
 
-    /** Returns null for other metadata, such as the empty one of a finished batch. */
+    /** Returns null for other metadata, such as the empty metadata of a finished batch. */
     static AnswerIntent parse(final String metadata)
     {
         final Matcher fields = TEXT.matcher(metadata);
@@ -29,7 +29,7 @@ record AnswerIntent(long oldestMs, long newestMs, long nextOffset, int count)
         return "answering " + oldestMs + ' ' + newestMs + ' ' + nextOffset + ' ' + count;
     }
 
-    /** When every announced answer is in the log, none is in flight. */
+    /** Returns whether every declared answer is in the topic, so that none can still be in flight. */
     boolean isFulfilledBy(final NavigableSet<Long> answeredOffsets)
     {
         return answeredOffsets.headSet(nextOffset).size() >= count;

@@ -7,10 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/**
- * An answer as the JSON of {@code balance.operations.results}. Amounts are text, as in {@code balance.events}.
- * Stateless.
- */
+/** Encodes a record of {@code balance.operations.results}. Amounts are strings, as in {@code balance.events}. */
 final class AnswerJson
 {
     private static final JsonFactory JSON = new JsonFactory();
@@ -20,12 +17,12 @@ final class AnswerJson
     }
 
     /**
-     * @param partition that has the record.
-     * @param offset    of the record.
-     * @param requestId as far as it could be read, or null.
-     * @param operation that the record asks for, or null when it cannot be read.
-     * @param answer    to it.
-     * @return UTF-8 JSON.
+     * Returns UTF-8 JSON.
+     *
+     * @param partition of the answered record.
+     * @param offset of the answered record.
+     * @param requestId null if it could not be parsed.
+     * @param operation null if the record could not be parsed.
      */
     static byte[] encode(
         final int partition,

@@ -36,12 +36,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Writes each answer once, and commits the position behind its record.
+ * Writes each answer to balance.operations.results exactly once, and commits the consumer offset after its request.
  * <p>
- * A Kafka transaction would show its aborted answers to readers with the default isolation. Instead an
- * {@link AnswerIntent} is committed before the answers are sent. The group's generation rejects the commit of a former
- * owner, and the topic's timestamp limit rejects its late answers. An owner that finds an intent reads the answers that
- * arrived, and skips their records. Single-threaded.
+ * A Kafka transaction would show aborted answers to consumers with the default isolation level. Instead, an {@link
+ * AnswerIntent} is committed before the answers are sent. The group generation fences a former owner's commits, and the
+ * topic's timestamp limit fences its late answers. A new owner that finds an intent reads the answers that arrived, and
+ * skips their requests. Single-threaded.
  */
 final class AnswerWriter implements AutoCloseable
 {
@@ -52,7 +52,7 @@ final class AnswerWriter implements AutoCloseable
     private static final int MAX_BLOCK_MS = 10_000;
     private static final int DELIVERY_TIMEOUT_MS = 15_000;
     private static final long KEEPALIVE_MS = 200;
-    /** Answers that still arrive spare the next owner the wait for their expiry. */
+    /** Draining on close spares the next owner the wait for in-flight answers to expire. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final SettlementConfiguration configuration;
@@ -73,7 +73,7 @@ final class AnswerWriter implements AutoCloseable
     {
         private final long position;
         private final AnswerIntent intent;
-        /** Offsets of the answered records; null until the topic was read. */
+        /** Offsets of the answered records; null until the results topic has been read. */
         private NavigableSet<Long> answered;
 
         private Unfinished(final long position, final AnswerIntent intent)
@@ -107,9 +107,7 @@ final class AnswerWriter implements AutoCloseable
             new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /**
-     * @param committed offset of the partition, or null.
-     */
+    /** @param committed the partition's committed offset, or null. */
     void onAssigned(final TopicPartition partition, final OffsetAndMetadata committed)
     {
         final AnswerIntent intent = null == committed ? null : AnswerIntent.parse(committed.metadata());
@@ -127,7 +125,7 @@ final class AnswerWriter implements AutoCloseable
         }
     }
 
-    /** Whether an earlier session answered the record. The first call for a partition may wait for the brokers. */
+    /** Returns whether an earlier session answered the record. The first call for a partition may block. */
     boolean isAnswered(final TopicPartition partition, final long offset) throws Exception
     {
         final Unfinished earlier = unfinished.get(partition);
@@ -171,8 +169,10 @@ final class AnswerWriter implements AutoCloseable
     }
 
     /**
+     * Commits the intent, sends the answers, and commits the offsets.
+     *
      * @param records of one poll.
-     * @param answers to those of them that {@link #isAnswered} denied.
+     * @param answers one for each record that was not {@link #isAnswered}.
      */
     void write(final ConsumerRecords<byte[], byte[]> records, final List<Answer> answers) throws Exception
     {

@@ -30,27 +30,27 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Takes what {@code balance.operations} asks for to the exchange, and writes one answer to each record.
+ * Consumes {@code balance.operations}, submits each request to the exchange, and writes one answer per record.
  * <p>
  * The exchange and the {@link AnswerWriter} are both idempotent. So after any failure this is closed, and a new
  * instance resumes at the committed offsets. Single-threaded.
  */
 public final class BalanceOperations implements AutoCloseable
 {
-    /** Moments at which a test may make it fail. */
+    /** Points at which a test can inject a failure. */
     public enum FailPoint
     {
-        /** The exchange has applied a batch, and nothing is committed. */
+        /** The exchange has applied a batch, but nothing is committed in Kafka. */
         OPERATIONS_APPLIED,
         /** The intent is committed, and one more answer was sent. */
         ANSWER_SENT,
-        /** All answers are acknowledged, and the position is not committed. */
+        /** All answers are acknowledged, but the final offsets are not committed. */
         ANSWERS_DURABLE
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(BalanceOperations.class);
     private static final String GROUP = "lockstep-balance-operations";
-    /** Records end the wait. It bounds the delay of the session's keep-alives, and of a stop. */
+    /** A poll returns early when records arrive, so this only bounds the delay of keep-alives and of a stop. */
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration CLOSE = Duration.ofSeconds(2);
     /** An answer repeats at most this much of an unreadable record's key, so that the broker always accepts it. */
@@ -66,7 +66,7 @@ public final class BalanceOperations implements AutoCloseable
     private boolean hasJoined;
     private boolean isWorking;
 
-    /** A record of the topic and what becomes of it. */
+    /** A consumed record, with either its pending operation or the rejection of its content. */
     private record Task(
         ConsumerRecord<byte[], byte[]> source, String requestId, PendingOperation pending, OperationAnswer refusal)
     {
@@ -77,12 +77,11 @@ public final class BalanceOperations implements AutoCloseable
     }
 
     /**
-     * Connect to the cluster and to Kafka.
+     * Connects to the cluster and to Kafka.
      *
-     * @param configuration with both.
-     * @param isStopped     whether to give up waiting for the cluster.
-     * @param failPoints    called at each point; may throw.
-     * @throws Exception when one of them cannot be reached, or the topics are not there yet.
+     * @param isStopped aborts waits when it returns true.
+     * @param failPoints called at each fail point; may throw.
+     * @throws Exception when either is unreachable, or the topics do not exist yet.
      */
     public BalanceOperations(
         final SettlementConfiguration configuration,
@@ -123,9 +122,8 @@ public final class BalanceOperations implements AutoCloseable
     }
 
     /**
-     * Joining the group proves nothing: the failure that closed the last instance may recur at the next record.
-     *
-     * @return true once every assigned partition has had a record answered, or has had none waiting.
+     * Returns true once every assigned partition has had a record answered, or has had no lag. Joining the group is not
+     * enough: the failure that closed the last instance may recur at the next record.
      */
     public boolean isWorking()
     {
@@ -138,10 +136,9 @@ public final class BalanceOperations implements AutoCloseable
     }
 
     /**
-     * Wait for records a little, and answer those that there are.
+     * Polls Kafka once, answers the records, and adds them to the counts.
      *
-     * @param counts of what was done, to be added to.
-     * @throws Exception when Kafka or the cluster fails; then close this and open another.
+     * @throws Exception when Kafka or the cluster fails; then close this instance and open another.
      */
     public void poll(final OperationCounts counts) throws Exception
     {
@@ -152,7 +149,7 @@ public final class BalanceOperations implements AutoCloseable
         {
             if (isWorking)
             {
-                // It takes a second, which the next operation should not wait for.
+                // A refresh takes up to a second, so do it while idle rather than delay the next operation.
                 answers.refreshClock();
             }
             return;

@@ -22,9 +22,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Takes operations to the exchange and brings back its answers. One operation of a user is under way at a time, so that
- * a withdrawal never overtakes the deposit that pays for it. An operation that is not answered is sent again as it was:
- * the exchange gives every copy the first verdict. Single-threaded.
+ * Submits deposits and withdrawals to the cluster as the cashier, and collects the replies. Each user has at most one
+ * operation in flight, so that a withdrawal never overtakes the deposit that funds it. An operation with an unknown
+ * outcome is resent unchanged, and the exchange deduplicates it. Single-threaded.
  */
 final class CashDesk implements ExchangeListener, AutoCloseable
 {
@@ -39,10 +39,7 @@ final class CashDesk implements ExchangeListener, AutoCloseable
     private int openCount;
     private String failure;
 
-    /**
-     * @param configuration with the cluster and the key.
-     * @param isStopped     whether to give up waiting.
-     */
+    /** @param isStopped aborts waits when it returns true. */
     CashDesk(final SettlementConfiguration configuration, final BooleanSupplier isStopped)
     {
         this.isStopped = isStopped;
@@ -55,18 +52,17 @@ final class CashDesk implements ExchangeListener, AutoCloseable
             .listener(this));
     }
 
-    /** Keep the session open while there is nothing to do. */
+    /** Keeps the session alive while idle. */
     void poll()
     {
         client.poll();
     }
 
     /**
-     * Put operations to the exchange and wait until all are answered.
+     * Submits operations, in list order per user, and blocks until all have a reply.
      *
-     * @param operations in the order in which those of one user count.
-     * @throws IllegalStateException when the cluster does not answer, or does not let this principal move money. All of
-     *                               them may then be settled again.
+     * @throws IllegalStateException when the cluster does not reply, or this principal may not move money. All
+     *     operations may then be submitted again.
      */
     void settle(final List<PendingOperation> operations)
     {
@@ -124,7 +120,7 @@ final class CashDesk implements ExchangeListener, AutoCloseable
     private long send(final PendingOperation pending)
     {
         final BalanceOperation it = pending.operation;
-        // The client replaces a time of 0 with its own clock, which differs for each copy.
+        // The client replaces a time of 0 with its own clock, which would differ on every resend.
         return it.hasTimestamp() && ExchangeCommands.NOW != it.requestTimeNs() ? move(client, it) :
             client.idempotent(keyOf(it), (commands) -> move(commands, it));
     }
@@ -136,7 +132,9 @@ final class CashDesk implements ExchangeListener, AutoCloseable
             commands.withdraw(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs());
     }
 
-    /** Kafka gives each copy of a record a time of its own, so without a timestamp the fields alone name it. */
+    /**
+     * Kafka timestamps each duplicate of a record differently, so a request without a timestamp is keyed by its fields.
+     */
     private static RequestKey keyOf(final BalanceOperation it)
     {
         final String fields = "balance.operations " + it.isDeposit() + ' ' + it.userId() + ' ' + it.assetId() + ' ' +
@@ -145,7 +143,7 @@ final class CashDesk implements ExchangeListener, AutoCloseable
             it.requestTimeNs(), ClientOrderIdReuse.AS_COMMAND, fields.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The operation that waits for this answer; null for one that came too late and was asked for again. */
+    /** Returns the operation with this correlation id, or null for a late reply to one that was resent. */
     private PendingOperation find(final long correlationId)
     {
         for (final PendingOperation pending : batch)
@@ -172,7 +170,7 @@ final class CashDesk implements ExchangeListener, AutoCloseable
         {
             case NONE -> answer(pending, new OperationAnswer(
                 RejectCode.NONE, "", isDuplicate, result.available(), result.held(), result.eventSeq()));
-            // None of these is the record's fault, so the record waits.
+            // These errors are not caused by the record, so it stays unanswered and is retried.
             case UNAUTHORISED -> failure = "the cluster answers UNAUTHORISED: the principal of " +
                 "operations.key.file must have the role CASHIER";
             case NOT_INITIALISED, UNKNOWN_MESSAGE, MALFORMED_MESSAGE -> failure = "the cluster answers " + code;

@@ -3,14 +3,14 @@ package io.lockstep.settlement.operations;
 import io.lockstep.sbe.common.RejectCode;
 
 /**
- * What became of one operation. Immutable.
+ * The result of one operation.
  *
- * @param code        NONE when the exchange has applied it.
- * @param message     why it was refused: field, limit and value; empty when it was applied.
- * @param isDuplicate whether it had got this answer before.
- * @param available   balance after it, minor units; only when it was applied.
- * @param held        the same of what is held.
- * @param eventSeq    of its event, or of the last one before a refusal; 0 when the exchange was not asked.
+ * @param code NONE if the exchange applied it.
+ * @param message the reason for a rejection, with field, limit and value; empty if applied.
+ * @param isDuplicate whether the exchange had already processed this request.
+ * @param available balance afterwards, in minor units; only if applied.
+ * @param held held balance afterwards, likewise.
+ * @param eventSeq its event, or the last event before a rejection; 0 if it never reached the exchange.
  */
 record OperationAnswer(
     RejectCode code, String message, boolean isDuplicate, long available, long held, long eventSeq)

@@ -1,8 +1,6 @@
 package io.lockstep.settlement.operations;
 
-/**
- * How many records were answered since the process began. Written by one thread, read by any.
- */
+/** Counts the operations answered since the process started. Written by one thread; readable from any. */
 public final class OperationCounts
 {
     private volatile long applied;
@@ -14,9 +12,7 @@ public final class OperationCounts
         waiting = records;
     }
 
-    /**
-     * @return unanswered records in this bridge's partitions, at the last poll.
-     */
+    /** Returns the consumer lag of this bridge's partitions at the last poll. */
     public long waiting()
     {
         return waiting;
@@ -34,17 +30,12 @@ public final class OperationCounts
         }
     }
 
-    /**
-     * @return operations that the exchange has applied, now or before.
-     */
+    /** Returns the number of applied operations, including duplicates. */
     public long applied()
     {
         return applied;
     }
 
-    /**
-     * @return operations that were refused.
-     */
     public long refused()
     {
         return refused;

@@ -16,10 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Reads the records of {@code balance.operations}:
- * {@code {"type":"TransferIn","data":{"request_id":17,"user_id":1001,"asset_id":1,"amount":500,"timestamp":…}}}.
- * Numbers may be text, since many programs cannot hold 64 bits in a JSON number. Fields that it does not know do not
- * matter. Single-threaded.
+ * Parses and validates a record of {@code balance.operations}: {@code
+ * {"type":"TransferIn","data":{"request_id":17,"user_id":1001,"asset_id":1,"amount":500,"timestamp":…}}}. Numbers may
+ * be strings, because many producers cannot write 64-bit JSON numbers. Unknown fields are ignored. Single-threaded.
  */
 final class OperationReader
 {
@@ -35,10 +34,8 @@ final class OperationReader
     private String type;
 
     /**
-     * @param value        of the record, or null.
-     * @param recordTimeMs that Kafka gives the record; it counts when the operation has no timestamp of its own.
-     * @return what it asks for.
-     * @throws UnreadableOperationException when it cannot be read.
+     * @param value of the record; may be null.
+     * @param recordTimeMs the Kafka timestamp, used if the operation has no timestamp of its own.
      */
     BalanceOperation read(final byte[] value, final long recordTimeMs) throws UnreadableOperationException
     {
@@ -63,7 +60,7 @@ final class OperationReader
             data.containsKey("timestamp"));
     }
 
-    /** What the record that was read last calls itself, as far as it could be read; else null. */
+    /** Returns the last record's request_id, abbreviated, even if the record was invalid; null if none was parsed. */
     String requestId()
     {
         return data.containsKey("request_id") ? abbreviated(data.get("request_id")) : null;
@@ -109,12 +106,12 @@ final class OperationReader
         }
         catch (final IOException ex)
         {
-            // Such as bytes that are no characters.
+            // For example, an invalid byte sequence.
             throw malformed("the record: must be JSON in UTF-8: " + abbreviated(ex.getMessage(), 3 * MAX_SHOWN));
         }
     }
 
-    /** A factory caches the field names that its parsers meet, so a shared one would let records fill the heap. */
+    /** A factory caches the field names that it parses, so hostile records could fill the heap through a shared one. */
     private static JsonParser newParser(final byte[] value) throws IOException
     {
         return JsonFactory.builder()
@@ -165,7 +162,7 @@ final class OperationReader
         final String text = data.get(name);
         if (null != text && WHOLE_NUMBER.matcher(text).matches())
         {
-            // Nineteen digits fit into an unsigned number; beyond 2^63 they turn negative.
+            // Nineteen digits fit an unsigned long; values from 2^63 turn negative and fail the range check.
             final long value = Long.parseUnsignedLong(text);
             if (value >= min && value <= max)
             {
@@ -191,7 +188,7 @@ final class OperationReader
         return abbreviated(text, MAX_SHOWN);
     }
 
-    /** Half a character, which JSON may hold and UTF-8 may not, becomes a question mark. */
+    /** A lone surrogate, which JSON allows and UTF-8 does not, becomes a question mark. */
     private static String abbreviated(final String text, final int length)
     {
         final String start = text.length() <= length ? text : text.substring(0, length) + "…";

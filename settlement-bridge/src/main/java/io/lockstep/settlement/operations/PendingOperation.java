@@ -1,11 +1,9 @@
 package io.lockstep.settlement.operations;
 
-/**
- * An operation on its way through the {@link CashDesk}. Mutable, single-threaded.
- */
+/** An operation that the {@link CashDesk} is processing, with its reply once that arrives. Single-threaded. */
 final class PendingOperation
 {
-    /** No command is under way. */
+    /** Sentinel correlation id: no command is in flight. */
     static final long NOT_SENT = 0;
 
     final BalanceOperation operation;

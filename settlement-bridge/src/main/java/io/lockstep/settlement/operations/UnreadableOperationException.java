@@ -2,9 +2,7 @@ package io.lockstep.settlement.operations;
 
 import io.lockstep.sbe.common.RejectCode;
 
-/**
- * A record that asks for nothing that the exchange could do. The message names the field, the limit and the value.
- */
+/** A record of balance.operations is invalid. The message names the field, the limit and the value. */
 final class UnreadableOperationException extends Exception
 {
     private static final long serialVersionUID = 1L;

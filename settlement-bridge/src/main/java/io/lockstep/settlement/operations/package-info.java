@@ -1,4 +1,2 @@
-/**
- * Money in: takes deposits and withdrawals from the topic {@code balance.operations} to the exchange, and answers each.
- */
+/** Submits the deposits and withdrawals of the topic {@code balance.operations} to the exchange, and answers each. */
 package io.lockstep.settlement.operations;

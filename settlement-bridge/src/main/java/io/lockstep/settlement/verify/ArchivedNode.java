@@ -13,9 +13,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * A node whose archive is asked. Single-threaded.
- */
+/** Reads one node's recorded events from its Aeron archive. Single-threaded. */
 public final class ArchivedNode implements RecordedNode
 {
     private static final int MAX_RECORDINGS = 1024;
@@ -26,12 +24,6 @@ public final class ArchivedNode implements RecordedNode
     private final Path keyFile;
     private final String aeronDir;
 
-    /**
-     * @param endpoint   of the archive, host:port.
-     * @param egressHost of this process, to which the node sends.
-     * @param keyFile    credentials.
-     * @param aeronDir   of a running media driver.
-     */
     public ArchivedNode(final String endpoint, final String egressHost, final Path keyFile, final String aeronDir)
     {
         this.endpoint = endpoint;
@@ -64,7 +56,7 @@ public final class ArchivedNode implements RecordedNode
         }
         catch (final io.aeron.exceptions.TimeoutException ex)
         {
-            // Aeron's own text tells all about its publication, and nothing to an operator.
+            // Aeron's message describes its publication, which does not help an operator.
             throw new TimeoutException("nothing from " + endpoint + " for " +
                 TimeUnit.NANOSECONDS.toSeconds(ANSWER_TIMEOUT_NS) + " s");
         }

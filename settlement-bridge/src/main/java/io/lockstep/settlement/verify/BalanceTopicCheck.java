@@ -15,10 +15,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Compares balance.events with the balance legs of one range.
+ * Compares balance.events with the balance legs of one range of events.
  * <p>
- * Kafka deletes the oldest records of each partition. Every leg after the first retained record must be there. Offsets
- * count every record that was ever written, so a lost leg cannot pass for a deleted one. Single-threaded.
+ * Retention deletes the oldest records of each partition, but every leg after the first retained record must be
+ * present. Offsets count every record ever written, so a lost leg cannot be mistaken for an expired one.
+ * Single-threaded.
  */
 final class BalanceTopicCheck
 {
@@ -99,7 +100,7 @@ final class BalanceTopicCheck
         compare(record, legs.row(place));
     }
 
-    /** Headers and value both name the leg. If they disagree, the value wins where it names a leg of its balance. */
+    /** Returns the leg's id. If headers and value disagree, the value wins when it matches an expected leg. */
     private long identify(final TopicRecord record)
     {
         final long byHeaders =

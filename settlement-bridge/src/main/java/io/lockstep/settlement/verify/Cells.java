@@ -7,8 +7,9 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * Column values in the form in which they are compared: null, Long, String, or BigInteger beyond 64 bits. A timestamp
- * is a Long of milliseconds. A range has millions of rows, so each is held as a few dozen packed bytes.
+ * Normalises, hashes and packs column values for comparison. A normalised value is null, a Long, a String, or a
+ * BigInteger beyond 64 bits; a timestamp is a Long of milliseconds. A range of events has millions of rows, so each row
+ * is packed into a few dozen bytes.
  */
 final class Cells
 {

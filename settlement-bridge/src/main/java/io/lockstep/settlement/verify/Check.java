@@ -9,9 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/**
- * One thing that must hold, and how it went. Single-threaded.
- */
+/** The result of one named invariant: items checked, failures, and sample reasons. Single-threaded. */
 public final class Check
 {
     /** Labels of tallies. {@code chaos settlement} parses them. */
@@ -19,7 +17,7 @@ public final class Check
     static final String REPEATS = "repeats";
 
     private static final int SAMPLES = 3;
-    /** Damaged records may have any number of field names, and values of any length. */
+    /** Output limits: a corrupt record may have any number of fields, and values of any length. */
     private static final int MAX_FIELDS = 64;
     private static final int MAX_SHOWN_CHARS = 80;
 
@@ -31,25 +29,19 @@ public final class Check
     private long failures;
     private String note = "";
 
-    /**
-     * @param name that a person searches for.
-     */
+    /** @param name shown in the report, and stable enough to search for. */
     public Check(final String name)
     {
         this.name = name;
     }
 
-    /** Something was looked at. */
+    /** Counts one checked item. */
     public void looked()
     {
         looked++;
     }
 
-    /**
-     * It does not hold.
-     *
-     * @param reason in words.
-     */
+    /** Counts a failure, and keeps the first few reasons as samples. */
     public void fail(final String reason)
     {
         failures++;
@@ -59,10 +51,7 @@ public final class Check
         }
     }
 
-    /**
-     * @param holds  whether it does.
-     * @param reason in words, when not.
-     */
+    /** Counts one checked item, and a failure unless the condition holds. */
     public void require(final boolean holds, final Supplier<String> reason)
     {
         looked++;
@@ -72,7 +61,7 @@ public final class Check
         }
     }
 
-    /** Fails and names the field unless both normalised values are equal. Does not count as a look. */
+    /** Fails and names the field unless both normalised values are equal. Does not count a checked item. */
     void compare(final Supplier<String> subject, final String field, final Object actual, final Object expected)
     {
         if (!Objects.equals(actual, expected))
@@ -96,7 +85,7 @@ public final class Check
         }
     }
 
-    /** One short line, whatever the store holds. */
+    /** Returns the value truncated and without control characters, so that it is safe to print on one line. */
     static String shown(final Object value)
     {
         final String text = String.valueOf(value);
@@ -104,7 +93,7 @@ public final class Check
             .replaceAll("\\p{Cntrl}", "?");
     }
 
-    /** A count that is shown with the result and adds up over the ranges. */
+    /** Adds to a labelled count that is shown with the result and summed over all ranges. */
     void tally(final String label, final long count)
     {
         tallies.merge(label, count, Long::sum);
@@ -122,17 +111,13 @@ public final class Check
         fail(samples.size() < SAMPLES ? subject.get() + " is there twice" : "");
     }
 
-    /** The columns of a table, or the parts of a record, that were wrong at least once. */
+    /** Returns the table columns, or record fields, that were wrong at least once. */
     Set<String> wrongFields()
     {
         return wrongFields;
     }
 
-    /**
-     * Take in what another part of the same thing gave.
-     *
-     * @param other of the same name, whose note counts from here on.
-     */
+    /** Merges another result of the same check. Its note replaces this one's. */
     void add(final Check other)
     {
         looked += other.looked;
@@ -143,33 +128,22 @@ public final class Check
         note = other.note;
     }
 
-    /**
-     * @param text to show with the result.
-     */
     public void note(final String text)
     {
         note = text;
     }
 
-    /**
-     * @return whether it holds.
-     */
     public boolean isOk()
     {
         return 0 == failures;
     }
 
-    /**
-     * @return name of the check.
-     */
     public String name()
     {
         return name;
     }
 
-    /**
-     * @return how many things were looked at.
-     */
+    /** Returns the number of checked items. */
     public long count()
     {
         return looked;
@@ -180,9 +154,7 @@ public final class Check
         return String.join("; ", samples);
     }
 
-    /**
-     * @return one line for a person.
-     */
+    /** Returns the check's line in the report. */
     public String line()
     {
         final StringBuilder line = new StringBuilder(!isOk() ? "FAIL  " : 0 == looked ? "none  " : "ok    ")

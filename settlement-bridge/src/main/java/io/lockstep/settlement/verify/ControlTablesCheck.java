@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The tables in which the bridge keeps its own state. Columns that follow from an event are compared with it. Wall
- * clock times, names and epochs follow from none, so they need only be present and possible. Single-threaded.
+ * Checks the tables that hold the bridge's own state. Columns derived from an event are compared with it. Wall-clock
+ * times, names and epochs need only be present and plausible. Single-threaded.
  */
 final class ControlTablesCheck
 {
     static final String PROGRESS = "settlement_progress";
     static final String COVERAGE = "history_progress";
-    /** The progress is read first: its promise must hold for the rows that are read later. */
+    /** Progress is read first, so that every row it covers is already stored when the other tables are read. */
     static final List<String> TABLES =
         List.of(PROGRESS, COVERAGE, "schema_version", "settlement_writer", "skipped_events");
 
@@ -107,7 +107,7 @@ final class ControlTablesCheck
             final long sinceMs = TimeUnit.NANOSECONDS.toMillis(model.timeNs(sinceSeq));
             if (sinceMs != row.fields.number("since_at"))
             {
-                // Either of the two may be the damaged one.
+                // Either column may be the corrupt one.
                 row.check.nameField("since_seq");
                 row.expect("since_at", sinceMs);
             }

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The exchange's books, kept again from the business fields of the events alone, and compared with the balances that
- * the events report. What the stores must hold comes out of it. Single-threaded.
+ * The verifier's independent model of the exchange. It recomputes balances and orders from the events' business fields,
+ * compares them with the values that the events report, and derives the stores' expected contents. Single-threaded.
  */
 public final class EventModel
 {
@@ -46,15 +46,12 @@ public final class EventModel
     private final ExpectedTrades tradeRows = new ExpectedTrades(tables);
     private final ExpectedSums sums = new ExpectedSums(tables);
     private final ExpectedMovements movements = new ExpectedMovements(tables);
-    /** The cluster time of each event of the range. */
+    /** The cluster time of each event in the current range. */
     private final LongArrayList timesNs = new LongArrayList();
     private long lastTradeId;
     private long events;
 
-    /**
-     * @param buffer that holds the next event.
-     * @param offset of its SBE message header.
-     */
+    /** Applies the next event, whose SBE message header is at the offset. */
     public void onEvent(final DirectBuffer buffer, final int offset)
     {
         view.wrap(buffer, offset);
@@ -107,12 +104,12 @@ public final class EventModel
             case TradeDecoder.TEMPLATE_ID -> trade(view.trade());
             default ->
             {
-                // Moves no money and no order.
+                // The other events affect neither balances nor orders.
             }
         }
     }
 
-    /** The ledger has added the rows of the balance legs by now. */
+    /** Adds the event's expected rows. The ledger has already added those of its balance legs. */
     private void expectRows()
     {
         switch (view.templateId())
@@ -151,8 +148,8 @@ public final class EventModel
     }
 
     /**
-     * Begin the next range after the last event. What the stores had to hold of older events is forgotten, so that
-     * memory follows the range and what is open, not the length of the stream.
+     * Starts a new range after the last event, and drops the expected rows of earlier events. Memory is thus bounded by
+     * one range plus the open state, regardless of the stream's length.
      */
     public void beginRange()
     {
@@ -198,7 +195,7 @@ public final class EventModel
         lastTradeId = trade.tradeId();
     }
 
-    /** The cluster time of an event of the range. */
+    /** Returns the cluster time of an event in the current range, or 0 for any other. */
     long timeNs(final long eventSeq)
     {
         final long index = timesNs.size() - 1 - (events - eventSeq);
@@ -230,17 +227,12 @@ public final class EventModel
         return tables;
     }
 
-    /**
-     * @return number of events seen.
-     */
+    /** Returns the number of events applied. */
     public long events()
     {
         return events;
     }
 
-    /**
-     * @return the checks.
-     */
     public List<Check> checks()
     {
         return List.of(known, reference.changes(), ledger.conservation(), ledger.versions(), ledger.balances(),

@@ -16,8 +16,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Compares a topic of whole SBE events with one range of the stream: engine.outputs, which has every event, or
- * reference.data, which has at least the latest event of each key. Single-threaded.
+ * Compares a topic of raw SBE events with one range of the stream: engine.outputs, which has every event, or
+ * reference.data, which has at least the latest event per key. Single-threaded.
  */
 final class EventTopicCheck
 {
@@ -86,7 +86,7 @@ final class EventTopicCheck
         }
     }
 
-    /** The sequence of the range's event that has exactly these bytes, or 0. */
+    /** Returns the eventSeq of the event in the range that has exactly these bytes, or 0. */
     private long intactSeq(final byte[] value)
     {
         if (null == value || value.length < MIN_EVENT_LENGTH)

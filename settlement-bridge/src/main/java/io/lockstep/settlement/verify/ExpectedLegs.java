@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The balance legs of one range, in the order that each partition of balance.events must have. A leg shares its bytes
- * with its row of balance_ledger. Single-threaded.
+ * The expected balance legs of one range of events, in order per partition of balance.events. A leg shares its packed
+ * bytes with its balance_ledger row. Single-threaded.
  */
 final class ExpectedLegs
 {
-    /** The id of no leg. */
+    /** Sentinel id of an invalid leg. */
     static final long NONE = -1;
 
     private static final long LEGS_PER_EVENT = 8;
@@ -24,7 +24,7 @@ final class ExpectedLegs
     private final List<List<byte[]>> rows = new ArrayList<>();
     private final long[] deletedByKafka = new long[KafkaTopics.BALANCE_PARTITIONS];
 
-    /** A place in a partition. */
+    /** A leg's partition, and its index in that partition's list. */
     record Place(int partition, int index)
     {
     }
@@ -34,7 +34,7 @@ final class ExpectedLegs
         clear();
     }
 
-    /** Ids ascend in the order of the event stream. */
+    /** Returns a leg's id. Ids ascend in stream order. */
     static long id(final long eventSeq, final long leg)
     {
         return eventSeq < 1 || eventSeq > Long.MAX_VALUE / LEGS_PER_EVENT || leg < 0 || leg >= LEGS_PER_EVENT ?
@@ -51,7 +51,7 @@ final class ExpectedLegs
         return "event " + eventSeq(id) + " leg " + id % LEGS_PER_EVENT;
     }
 
-    /** The choice of Kafka's default partitioner for an account's key. */
+    /** Returns the partition that Kafka's default partitioner chooses for an account. */
     static int partition(final long accountId)
     {
         final byte[] key = Long.toString(accountId).getBytes(StandardCharsets.US_ASCII);
@@ -65,7 +65,7 @@ final class ExpectedLegs
         rows.get(partition).add(packed);
     }
 
-    /** Null when the range has no such leg. */
+    /** Returns null if the range has no such leg. */
     Place find(final long id)
     {
         for (int partition = 0; partition < ids.size(); partition++)
@@ -89,7 +89,9 @@ final class ExpectedLegs
         return ids.get(partition);
     }
 
-    /** By partition, over all ranges: the legs that precede its first retained record. The caller counts them. */
+    /**
+     * Returns, per partition, the count of legs before its first retained record. The caller updates it across ranges.
+     */
     long[] deletedByKafka()
     {
         return deletedByKafka;

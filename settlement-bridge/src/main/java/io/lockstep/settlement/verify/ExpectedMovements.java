@@ -53,7 +53,7 @@ final class ExpectedMovements
             case WITHDRAWAL_RELEASE -> endHold(change, transfer, "RELEASED");
             default ->
             {
-                // Transfers and adjustments are in the ledger only.
+                // Transfers and adjustments appear only in balance_ledger.
             }
         }
     }

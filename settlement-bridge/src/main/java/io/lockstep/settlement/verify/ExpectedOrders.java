@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Expected rows of orders, order_history, orders_by_client_id, order_lists and trailing_stops. The bridge copies
- * quantities and states from each event. Here they come from the verifier's own books, so call this after
- * {@link OrderBookkeeping} has seen the event. Single-threaded.
+ * quantities and status from each event; here they come from the verifier's own model. So call this after {@link
+ * OrderBookkeeping} has applied the event. Single-threaded.
  */
 final class ExpectedOrders
 {
@@ -38,13 +38,13 @@ final class ExpectedOrders
         this.books = books;
     }
 
-    /** For a row of orders or trailing_stops, once the books have forgotten the closed orders. */
+    /** Returns whether a row of orders or trailing_stops is of an open order. Closed orders must be evicted first. */
     boolean isOpen(final ExpectedRow order)
     {
         return books.containsKey(order.number("order_id"));
     }
 
-    /** An order that the books do not know has failed a check there. */
+    /** An order that the model does not know has already failed a check in {@link OrderBookkeeping}. */
     private ExpectedRow order(final long orderId)
     {
         final ExpectedRow row = tables.updated(Table.ORDERS, orderId).set("updated_at_ns", tables.timeNs());
@@ -59,7 +59,7 @@ final class ExpectedOrders
             .set("status", state.status).set("close_reason", state.reason);
     }
 
-    /** A row of order_history has only the columns that its kind of event carries. */
+    /** Adds an order_history row, which has only the columns that its event type carries. */
     private ExpectedRow report(
         final ExpectedRow order, final long accountSeq, final String type, final String... columns)
     {

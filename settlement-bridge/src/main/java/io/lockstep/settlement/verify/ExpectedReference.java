@@ -23,7 +23,7 @@ final class ExpectedReference
         this.tables = tables;
     }
 
-    /** The event's key in reference.data, or null when it does not belong there. */
+    /** Returns the event's key in reference.data, or null if it is not reference data. */
     static String recordKey(final EventView event)
     {
         final Object id = switch (event.templateId())
@@ -43,7 +43,7 @@ final class ExpectedReference
         return FeesChangedDecoder.instrumentIdNullValue() == fees.instrumentId();
     }
 
-    /** By key of reference.data: the event that compaction must leave. */
+    /** Returns the latest eventSeq per key of reference.data, which compaction must retain. */
     Map<String, Long> latestSeqs()
     {
         return latestSeqs;
@@ -93,7 +93,7 @@ final class ExpectedReference
             .set("maker_fee_ppm", market.makerFeePpm()).set("taker_fee_ppm", market.takerFeePpm());
     }
 
-    /** Group 0 is the instrument's own rates, and instrument 0 stands for all. */
+    /** Fee group 0 means the instrument's own rates, and instrument 0 means all instruments. */
     private void fees(final FeesChangedDecoder fees)
     {
         final int instrumentId = isEverywhere(fees) ? 0 : fees.instrumentId();

@@ -6,7 +6,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** One row as the store must hold it. A column that was never set must be null there. Mutable. */
+/** The expected content of one row. A column that was never set must be null in the store. Mutable. */
 final class ExpectedRow implements Fields
 {
     private static final int FIRST_SEQ = 1;
@@ -16,7 +16,7 @@ final class ExpectedRow implements Fields
     private static final int STAMPS = 4;
 
     private final Table table;
-    /** The columns, followed by the stamps in reverse order. */
+    /** The column values, followed by the first and last eventSeq and time, indexed from the end. */
     private final Object[] cells;
 
     ExpectedRow(final Table table, final Object[] key)
@@ -46,7 +46,7 @@ final class ExpectedRow implements Fields
         return Cells.pack(cells, scratch);
     }
 
-    /** The values by column index. Further elements follow them. */
+    /** Returns the values by column index, followed by internal metadata. */
     Object[] cells()
     {
         return cells;
@@ -110,7 +110,7 @@ final class ExpectedRow implements Fields
         cells[cells.length - LAST_MS] = timeMs - beginMs();
     }
 
-    /** A sum begins with its period, not with its first event. */
+    /** Sets the row's start time. An aggregate starts with its period, not with its first event. */
     ExpectedRow since(final long beginMs)
     {
         final long lastMs = null == cells[cells.length - LAST_MS] ? beginMs : lastMs();

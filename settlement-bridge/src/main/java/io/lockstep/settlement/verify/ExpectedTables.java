@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The rows that the events of one range must have left in each table, by the hash of their primary key. The verifier
- * shares only the column names with the bridge, so that a fault of the bridge's mapping cannot hide. Single-threaded.
+ * The expected rows of every table for one range of events, indexed by a hash of the primary key. Only column names are
+ * shared with the bridge, so that a bug in the bridge's mapping cannot hide itself. Single-threaded.
  */
 final class ExpectedTables
 {
@@ -37,7 +37,7 @@ final class ExpectedTables
     private long timeMs;
     private long timeNs;
 
-    /** The rows that are edited until {@link #endEvent()} belong to this event. */
+    /** Starts an event. Rows edited until {@link #endEvent()} are attributed to it. */
     void beginEvent(final long nextEventSeq, final long nextTimeNs)
     {
         timeNs = nextTimeNs;
@@ -73,7 +73,7 @@ final class ExpectedTables
         return day() / 100;
     }
 
-    /** The row with this primary key as earlier events left it, or a new one. */
+    /** Returns the row with this primary key for editing, creating it if necessary. */
     ExpectedRow row(final Table table, final Object... key)
     {
         Arrays.setAll(key, (i) -> Cells.normalise(key[i]));
@@ -91,13 +91,13 @@ final class ExpectedTables
         return row;
     }
 
-    /** As {@link #row}, for the tables that name their last event in event_seq and updated_at. */
+    /** Like {@link #row}, and also sets event_seq and updated_at. */
     ExpectedRow updated(final Table table, final Object... key)
     {
         return row(table, key).set("event_seq", eventSeq).set("updated_at", timeMs);
     }
 
-    /** The bucket of an id, which filled_buckets must then list. */
+    /** Returns an id's bucket, and expects that bucket in filled_buckets. */
     long fillBucket(final Table table, final long ownerId, final long id)
     {
         final long bucket = id / BUCKET_SIZE;
@@ -105,7 +105,9 @@ final class ExpectedTables
         return bucket;
     }
 
-    /** The bucket of an account's report. filled_buckets lists all but the first, for user_trades too. */
+    /**
+     * Returns the bucket of an account sequence number. filled_buckets lists all but the first, for user_trades too.
+     */
     long reportBucket(final long accountId, final long accountSeq)
     {
         return 0 == accountSeq % BUCKET_SIZE ?
@@ -131,7 +133,7 @@ final class ExpectedTables
         return tables.computeIfAbsent(table, (any) -> new Long2ObjectHashMap<>());
     }
 
-    /** Null when no event of the range has written the row and no earlier range has kept it. */
+    /** Returns null unless the row was written in this range, or kept from an earlier one. */
     ExpectedRow find(final Table table, final long keyHash)
     {
         final byte[] packed = rows(table).get(keyHash);
@@ -154,7 +156,7 @@ final class ExpectedTables
         return legs;
     }
 
-    /** Forget all rows but the state tables and those that later events may change in part. */
+    /** Drops all rows except those of the state tables, and those that later events may still update. */
     void beginRange(final Map<Table, Predicate<ExpectedRow>> stillOpen)
     {
         legs.clear();

@@ -2,25 +2,17 @@ package io.lockstep.settlement.verify;
 
 import java.time.Instant;
 
-/**
- * One record of a store, by column name.
- */
+/** A stored row, accessed by column name. */
 @FunctionalInterface
 public interface Fields
 {
-    /** What {@link #number} returns for a column without a value. */
+    /** Sentinel that {@link #number} returns for a null column. */
     long MISSING = Long.MIN_VALUE;
 
-    /**
-     * @param column name.
-     * @return its value, or null.
-     */
+    /** Returns the column's value, or null. */
     Object get(String column);
 
-    /**
-     * @param column of a number, a flag (0 or 1) or a time (ms).
-     * @return its value.
-     */
+    /** Returns a number as is, a boolean as 0 or 1, and a timestamp in milliseconds. */
     default long number(final String column)
     {
         final Object value = get(column);
@@ -39,10 +31,7 @@ public interface Fields
         return MISSING;
     }
 
-    /**
-     * @param column of a text.
-     * @return its value, or empty.
-     */
+    /** Returns the column as text, or an empty string if it is null. */
     default String text(final String column)
     {
         final Object value = get(column);

@@ -22,21 +22,21 @@ public final class KafkaCheck
     private final Check writer = new Check("kafka " + KafkaTopics.WRITER);
     private final List<Check> absentTopics = new ArrayList<>();
 
-    /** Delivers the records of the topics. */
+    /** Supplies the topics' records: from Kafka, or from a test. */
     interface RecordSource
     {
-        /** By partition: the offset of the oldest retained record. Empty if the topic does not exist. */
+        /** Returns the oldest retained offset per partition, or an empty map if the topic does not exist. */
         Map<Integer, Long> beginOffsets(String topic);
 
-        /** By partition: the offset up to which the bridge has answered balance.operations. */
+        /** Returns the bridge's committed offset per partition of balance.operations. */
         Map<Integer, Long> answeredOffsets();
 
         void scan(String topic, Consumer<ConsumerRecord<byte[], byte[]>> target);
     }
 
     /**
-     * @param stream that is the truth.
-     * @param model  of it.
+     * @param stream the reference copy of the events.
+     * @param model built from that stream.
      */
     public KafkaCheck(final StreamCheck stream, final EventModel model)
     {
@@ -74,7 +74,7 @@ public final class KafkaCheck
         }
     }
 
-    /** A lease follows from no event, so only its form is checked. */
+    /** Lease records do not derive from events, so only their format is checked. */
     private void onLease(final ConsumerRecord<byte[], byte[]> stored)
     {
         final TopicRecord record = new TopicRecord(stored, writer);
@@ -88,11 +88,7 @@ public final class KafkaCheck
         }
     }
 
-    /**
-     * After the last record.
-     *
-     * @return one check for each topic.
-     */
+    /** Returns one check per topic. Call this after the last record. */
     public List<Check> finish()
     {
         final List<Check> checks = new ArrayList<>(absentTopics);

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Scans whole topics, and retries a request that fails. Single-threaded. */
+/** Scans whole Kafka topics, and retries failed requests. Single-threaded. */
 public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
 {
     private static final String OPERATIONS_GROUP = "lockstep-balance-operations";
@@ -34,15 +34,12 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
 
     private final ReadRetrier retrier;
     private final Admin admin;
-    /** Sees the topics as a reader with Kafka's defaults does. */
+    /** Uses read_uncommitted, to see the topics as a consumer with Kafka's defaults does. */
     private final KafkaConsumer<byte[], byte[]> consumer;
-    /** For the operations, and the answers of earlier releases, which may be written in transactions. */
+    /** Uses read_committed, because operations, and the answers of earlier releases, may be transactional. */
     private final KafkaConsumer<byte[], byte[]> committedConsumer;
     private final Duration timeout;
 
-    /**
-     * @param configuration of the store.
-     */
     public KafkaReader(final SettlementConfiguration configuration)
     {
         this(configuration, TIMEOUT_MS);
@@ -64,30 +61,21 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
             ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation,
-            // Kafka may delete old records while they are read; the others must still be read.
+            // Retention may delete records during the scan; continue with the rest.
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
-            // The pending fetch at the end of one topic delays the first of the next.
+            // A pending fetch at the end of one topic delays the first fetch of the next.
             ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS),
             new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /**
-     * Wait until the bridge has come this far, or give up; the check will tell.
-     *
-     * @param eventSeq wanted.
-     */
+    /** Waits until the bridge has written the event. A timeout is silent: the comparison then reports the gap. */
     public void awaitEvent(final long eventSeq)
     {
-        // Offsets are dense, and the other topics are written before this one.
+        // Offsets in engine.outputs have no gaps, and the other topics are written before it.
         retrier.await(() ->
             endOffsets(KafkaTopics.ENGINE_OUTPUTS).values().stream().anyMatch((end) -> end >= eventSeq));
     }
 
-    /**
-     * Read all topics.
-     *
-     * @param check that gets each record.
-     */
     public void read(final KafkaCheck check)
     {
         check.read(this);
@@ -99,7 +87,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
             .map((partition) -> new TopicPartition(topic, partition.partition())).toList();
     }
 
-    /** High watermarks: a scan waits for the transactions that are open below them. */
+    /** Returns the high watermarks, so a scan waits for open transactions below them. */
     private Map<TopicPartition, Long> endOffsets(final String topic)
     {
         return retrier.call("find the end of " + topic, () -> consumer.endOffsets(partitions(topic), timeout));
@@ -134,7 +122,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
         final boolean isOperations = KafkaTopics.BALANCE_OPERATIONS.equals(topic);
         final KafkaConsumer<byte[], byte[]> reader =
             isOperations || KafkaTopics.BALANCE_RESULTS.equals(topic) ? committedConsumer : consumer;
-        // The open transaction of an outside producer may last long, and the bridge has not read it either.
+        // Stop at an external producer's open transaction: it may last long, and the bridge has not read it either.
         final Map<TopicPartition, Long> ends = isOperations ?
             retrier.call("find the end of " + topic, () -> reader.endOffsets(partitions(topic), timeout)) :
             endOffsets(topic);
@@ -148,7 +136,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
         }
     }
 
-    /** Null when all partitions are read to their ends. */
+    /** Returns the next records, or null once all partitions are read to their ends. */
     private ConsumerRecords<byte[], byte[]> next(
         final KafkaConsumer<byte[], byte[]> reader, final Map<TopicPartition, Long> ends) throws TimeoutException
     {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Balances, totals and reservations as computed from deltas. Sums are exact: 128 bits and more. Single-threaded.
+ * Recomputes balances, per-asset totals and reservations from deltas. Totals use arbitrary precision. Single-threaded.
  */
 final class Ledger
 {
@@ -25,19 +25,12 @@ final class Ledger
     private final ExpectedTables tables;
     private long eventSeq;
 
-    /**
-     * Whose balance, and of what.
-     *
-     * @param accountId of the owner.
-     * @param assetId   of the asset.
-     */
     record Key(long accountId, int assetId)
     {
     }
 
     /**
-     * Per asset: what all accounts hold by the events' own word, what came in less what went out, and what has left one
-     * account and not yet reached the other.
+     * Totals of one asset: the sum of all reported balances, net deposits, and the amount in transit between accounts.
      */
     private static final class Totals
     {
@@ -58,9 +51,9 @@ final class Ledger
     }
 
     /**
-     * After each event: totals add up, and what is held is what open orders and pending withdrawals reserve.
+     * Checks after each event that money is conserved, and that held balances equal the open reservations.
      *
-     * @param isLastOfCommand whether the command is over: then nothing may be under way.
+     * @param isLastOfCommand if true, nothing may be in transit.
      */
     void end(final boolean isLastOfCommand)
     {
@@ -160,11 +153,6 @@ final class Ledger
         return totals.computeIfAbsent(assetId, (key) -> new Totals());
     }
 
-    /**
-     * @param accountId any.
-     * @param assetId   any.
-     * @return what the account has available now.
-     */
     long available(final long accountId, final int assetId)
     {
         final long[] balance = balances.get(new Key(accountId, assetId));

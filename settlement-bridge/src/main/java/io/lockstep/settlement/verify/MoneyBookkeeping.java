@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Money outside of orders: what comes in and goes out, transfers whose two sides must follow one another, and
- * withdrawals that are pending between their two phases. Single-threaded.
+ * Checks balance changes outside trading: deposits, withdrawals, adjustments, the two adjacent events of a transfer,
+ * and two-phase withdrawals. Single-threaded.
  */
 final class MoneyBookkeeping
 {
@@ -36,7 +36,7 @@ final class MoneyBookkeeping
         this.ledger = ledger;
     }
 
-    /** Between the two sides of a transfer nothing happens. */
+    /** Checks that a transfer's debit is followed immediately by its credit. */
     void begin(final EventView event)
     {
         if (null != transfer && (BalanceChangedDecoder.TEMPLATE_ID != event.templateId() ||
@@ -76,7 +76,7 @@ final class MoneyBookkeeping
             change.transferId(), counterparty, change.note());
     }
 
-    /** What it does to the sum over all accounts. */
+    /** Applies the change to the asset's totals. */
     private void total(
         final long eventSeq, final BalanceChangedDecoder change, final long available, final long held)
     {

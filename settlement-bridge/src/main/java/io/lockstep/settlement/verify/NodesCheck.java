@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Whether all nodes have recorded the same events. They go on while they are read, so the end is fixed first: how far
- * the furthest has come. Every node must reach it, but for those that are left out by request. Single-threaded.
+ * Checks that all nodes have recorded the same events. They keep recording while they are read, so the end is fixed
+ * first, at the furthest node's position. Every node that is not excluded must reach it. Single-threaded.
  */
 final class NodesCheck
 {
@@ -40,11 +40,7 @@ final class NodesCheck
     private StreamCheck truth;
     private RecordedNode truthNode;
 
-    /**
-     * @param all       nodes, in the order of their ids.
-     * @param leftOut   ids of those that are not to be read.
-     * @param silenceNs how long a node that has not reached the end may give no event.
-     */
+    /** Reads the whole stream as one range. */
     NodesCheck(final List<? extends RecordedNode> all, final Set<Integer> leftOut, final long silenceNs)
     {
         this(all, leftOut, silenceNs, Long.MAX_VALUE, Long.MAX_VALUE, (text) ->
@@ -53,12 +49,12 @@ final class NodesCheck
     }
 
     /**
-     * @param all        nodes, in the order of their ids.
-     * @param leftOut    ids of those that are not to be read.
-     * @param silenceNs  how long a node that has not reached the end may give no event.
-     * @param rangeBytes length of a range: what is held in memory follows from it.
-     * @param lastSeq    event after which no range begins.
-     * @param progress   told of each event that was read.
+     * @param all the nodes, ordered by id.
+     * @param leftOut ids of the nodes to exclude.
+     * @param silenceNs timeout for a node that delivers no event before the end.
+     * @param rangeBytes length of a range of events, which bounds memory use.
+     * @param lastSeq no range starts after this event.
+     * @param progress called for each event read.
      */
     NodesCheck(
         final List<? extends RecordedNode> all,
@@ -82,11 +78,7 @@ final class NodesCheck
         this.silenceNs = silenceNs;
     }
 
-    /**
-     * Read and compare the next range, the first one at first.
-     *
-     * @return whether there is more.
-     */
+    /** Reads and compares the next range of events. Returns whether another range follows. */
     boolean next()
     {
         if (streams.isEmpty())
@@ -119,7 +111,7 @@ final class NodesCheck
         return position < end && truth.size() < lastSeq && agree.isOk();
     }
 
-    /** How far the furthest has come. It is read first: it has what the others are compared with. */
+    /** Fixes the end at the furthest node's position. That node is read first, as the reference for the others. */
     private void findEnd()
     {
         final Map<Integer, Long> ends = new TreeMap<>();
@@ -155,7 +147,7 @@ final class NodesCheck
                     {
                         ownModel.onEvent(buffer, offset);
                     }
-                    // A range ends with a command, so that nothing is under way.
+                    // A range ends at a command boundary, so that no transfer is half applied.
                     isDone[0] = stream.position() >= end || (stream.position() >= mark || stream.size() >= lastSeq) &&
                         0 != view.wrap(buffer, offset).header().lastOfCommand();
                     progress.accept("node " + id + ", event " + eventSeq + ", " + 100 * endPosition / end + " %");
@@ -176,14 +168,14 @@ final class NodesCheck
         }
     }
 
-    /** Until something that events move has come to a mark, or none comes any more. */
+    /** Polls until {@code progress} reaches the mark, or no event arrives within the timeout. */
     private void pollUntil(final EventSource.Tail tail, final LongSupplier progress, final long mark)
     {
         long heardNs = System.nanoTime();
         long last = progress.getAsLong();
         while (last < mark && System.nanoTime() - heardNs < silenceNs)
         {
-            // Connecting and keeping alive are work too, but only events end the silence.
+            // Connecting and keep-alives also count as work, but only events reset the timeout.
             final int workCount = tail.poll(FRAGMENT_LIMIT);
             if (progress.getAsLong() > last)
             {
@@ -197,11 +189,7 @@ final class NodesCheck
         }
     }
 
-    /**
-     * @param wanted sequence of an event that a store holds.
-     * @return the last event that the cluster has recorded, as far as that one.
-     * @throws Exception when the node cannot be read any more.
-     */
+    /** Returns the last recorded eventSeq, reading past the verified range only until {@code wanted} is found. */
     long recordedEvent(final long wanted) throws Exception
     {
         final long[] seen = {truth.size()};
@@ -216,7 +204,7 @@ final class NodesCheck
         return seen[0];
     }
 
-    /** Why no node could be read. */
+    /** Returns the reasons why no node could be read. */
     String failures()
     {
         return agree.reasons();
@@ -228,33 +216,23 @@ final class NodesCheck
             ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    /**
-     * @return what was left out by request, for the end of a line; empty when nothing was.
-     */
+    /** Returns the summary line's suffix that names the excluded nodes, or an empty string. */
     String notChecked()
     {
         return leftOut.isEmpty() ? "" : ", NOT checked: " + names(leftOut);
     }
 
-    /**
-     * @return the stream that all are compared with, or null when no node could be read.
-     */
+    /** Returns the reference stream, or null if no node could be read. */
     StreamCheck truth()
     {
         return truth;
     }
 
-    /**
-     * @return the books that follow from it.
-     */
     EventModel model()
     {
         return model;
     }
 
-    /**
-     * @return the checks.
-     */
     List<Check> checks()
     {
         final List<Check> checks = new ArrayList<>();

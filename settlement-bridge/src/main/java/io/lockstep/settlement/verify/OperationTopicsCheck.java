@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks balance.operations and its results. Each consumed operation has one answer, which repeats it. The answer that
- * applied an operation names its event and the balance after it. A reject and a duplicate have no event of their own,
- * so only their form is checked beyond that. Feed it the answers first. Single-threaded.
+ * Checks balance.operations against its results. Each consumed operation must have one answer that echoes it. The
+ * answer to an applied operation must match its event and the balance after it. Rejects and duplicates have no event of
+ * their own, so only their format is checked. Pass the answers in first. Single-threaded.
  */
 final class OperationTopicsCheck
 {
@@ -35,19 +35,19 @@ final class OperationTopicsCheck
     private final Check results = new Check("kafka " + KafkaTopics.BALANCE_RESULTS);
     private final Check operations = new Check("kafka " + KafkaTopics.BALANCE_OPERATIONS);
     private final Map<Integer, Source> sources = new HashMap<>();
-    /** Partitions of the results whose oldest answers are deleted, with the time of the oldest that is left. */
+    /** For each results partition that retention has truncated, the timestamp of its oldest remaining answer. */
     private final Map<Integer, Long> truncatedAtMs = new HashMap<>();
     private final StreamCheck stream;
     private final ExpectedLegs legs;
     private int resultPartitions;
     private long newestSeq;
 
-    /** A partition of balance.operations. */
+    /** The state of one partition of balance.operations. */
     private static final class Source
     {
-        /** By offset: a hash of the operation that the answer repeats. */
+        /** By offset, a hash of the operation as its answer echoes it. */
         private final Long2LongHashMap answered = new Long2LongHashMap(UNANSWERED);
-        /** By offset: the time of the answer. */
+        /** By offset, the answer's timestamp. */
         private final Long2LongHashMap answeredAtMs = new Long2LongHashMap(Long.MIN_VALUE);
         private long committedOffset;
         private boolean areAnswersRetained;
@@ -65,7 +65,7 @@ final class OperationTopicsCheck
         return sources.computeIfAbsent(partition, (any) -> new Source());
     }
 
-    /** The bridge's position, read before the answers. */
+    /** Records the bridge's committed offset, which must be read before the answers. */
     void onCommitted(final int partition, final long offset)
     {
         source(partition).committedOffset = offset;
@@ -200,7 +200,7 @@ final class OperationTopicsCheck
         }
 
         operations.looked();
-        // A partition is answered in order, so all later answers are younger than this one.
+        // A partition is answered in order, so if this answer is retained, all later ones are too.
         final long answeredAtMs = source.answeredAtMs.get(stored.offset());
         source.areAnswersRetained |= truncatedAtMs.values().stream().allMatch((timeMs) -> answeredAtMs > timeMs);
         if (UNREADABLE != answered && answered != hash(record.json()))
@@ -209,7 +209,7 @@ final class OperationTopicsCheck
         }
     }
 
-    /** Numbers may be text, with leading zeros. */
+    /** Hashes a request after normalising it: its numbers may be strings with leading zeros. */
     private static long hash(final JsonNode operation)
     {
         final JsonNode data = operation.path("data");

@@ -23,7 +23,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import java.math.BigInteger;
 
 /**
- * Orders as the events tell: what each reserves, has filled and has left, and how it ended. Single-threaded.
+ * The verifier's independent model of orders. Checks each order's hold, fills, leaves quantity and close against the
+ * events. Single-threaded.
  */
 final class OrderBookkeeping
 {
@@ -47,13 +48,13 @@ final class OrderBookkeeping
         this.reference = reference;
     }
 
-    /** Forget the orders that are over. */
+    /** Evicts closed orders. */
     void beginRange()
     {
         orders.values().removeIf((order) -> !order.isWorking() && !order.isWaiting());
     }
 
-    /** Its orders have the ids from here on. */
+    /** Starts an order list. Its orders have consecutive ids from the list's id. */
     void listed(final OrderListCreatedDecoder list)
     {
         listId = list.orderListId();
@@ -61,7 +62,7 @@ final class OrderBookkeeping
         listType = list.contingencyType();
     }
 
-    /** The second of a pair shares the hold of the first; 0 for any other order. */
+    /** Returns the id of the order whose hold this one shares, if it is the second of an OCO pair; otherwise 0. */
     private long sharesWith(final long orderId)
     {
         final long number = orderId - listId;
@@ -70,7 +71,7 @@ final class OrderBookkeeping
         return isSecondOfPair && number < listOrderCount ? orderId - 1 : 0;
     }
 
-    /** Nothing is held for it until the working order of its list is filled. */
+    /** A pending order has no hold until its list's working order is filled. */
     void pending(final EventView event, final OrderPendingDecoder order)
     {
         final long orderId = order.orderId();
@@ -84,7 +85,7 @@ final class OrderBookkeeping
         report(event, state, order.accountSeq());
     }
 
-    /** A pending order has its turn. */
+    /** Checks the activation of a pending order. */
     private void place(final long orderId, final OrderState pending, final OrderState state)
     {
         final OrderState working = orders.get(pending.workingOrderId);
@@ -96,7 +97,7 @@ final class OrderBookkeeping
         orders.remove(orderId);
     }
 
-    /** It is triggered where the price comes back to, not at its stop price. */
+    /** A trailing stop triggers on a retracement of the price, not at its stop price. */
     void following(final OrderFollowingDecoder order)
     {
         final OrderState state = orders.get(order.orderId());
@@ -124,7 +125,7 @@ final class OrderBookkeeping
         state.reserved += added;
         ledger.reserve(state.accountId, state.holdAssetId, added);
         final BigInteger expected = expectedHold(instrument, state);
-        // One that follows the price, and has no other, takes over all that its list held.
+        // A trailing stop without a limit price takes over its list's whole hold.
         final boolean takesAll = 0 != state.trailingDelta && !state.hasPrice();
         holds.require(OrderStatus.PENDING_TRIGGER == state.status && added > 0 &&
             (takesAll || (null != expected && isEqual(expected, state.reserved))),
@@ -177,7 +178,7 @@ final class OrderBookkeeping
             (null == expected ? "" : " instead of " + expected));
     }
 
-    /** By the table in docs/trading/money.md; null for what depends on the book. */
+    /** Returns the hold that docs/trading/money.md specifies, or null if it depends on the book. */
     private BigInteger expectedHold(final ReferenceBook.InstrumentState instrument, final OrderState order)
     {
         if (order.hasPrice())
@@ -204,7 +205,7 @@ final class OrderBookkeeping
         return amount.add(amount.add(MARGIN_DIVISOR).subtract(BigInteger.ONE).divide(MARGIN_DIVISOR));
     }
 
-    /** What an order with a limit price holds for a quantity. */
+    /** Returns the hold that a quantity of a limit order needs. */
     private BigInteger reserved(
         final ReferenceBook.InstrumentState instrument, final OrderState order, final long quantity)
     {
@@ -264,7 +265,7 @@ final class OrderBookkeeping
         report(event, state, order.accountSeq());
     }
 
-    /** What an order with a limit price gives back, or pays and gives back, for a part of its quantity. */
+    /** Checks the hold that a limit order releases, or spends and releases, for a part of its quantity. */
     private void checkRelease(final long orderId, final OrderState state, final long quantity, final long amount)
     {
         final ReferenceBook.InstrumentState instrument = reference.instrument(state.instrumentId);
@@ -374,7 +375,7 @@ final class OrderBookkeeping
 
     void filled(final EventView event, final TradeDecoder trade, final long paid)
     {
-        // An account that trades with itself gets two reports, in the order that the core chose.
+        // A self-trade gives one account two reports; apply them in the core's order.
         final boolean sellerFirst = trade.buyerAccountId() == trade.sellerAccountId() &&
             trade.sellerAccountSeq() < trade.buyerAccountSeq();
         if (sellerFirst)
@@ -436,7 +437,7 @@ final class OrderBookkeeping
         ledger.reserve(state.accountId, state.holdAssetId, -amount);
     }
 
-    /** An account's reports are numbered without a gap. */
+    /** Checks that an account's execution reports are numbered without gaps. */
     private void report(final EventView event, final OrderState state, final long accountSeq)
     {
         final long before = accountSeqs.get(state.accountId);

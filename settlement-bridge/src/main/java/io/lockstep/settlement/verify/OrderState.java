@@ -9,7 +9,7 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 
-/** One order as the events tell. Numbers that it does not have are {@link Fields#MISSING}. Single-threaded. */
+/** The verifier's state of one order. Absent numbers are {@link Fields#MISSING}. Single-threaded. */
 final class OrderState
 {
     final long accountId;
@@ -20,11 +20,11 @@ final class OrderState
     long price;
     final long quoteQuantity;
     final long stopPrice;
-    /** Basis points at which it follows the price, or 0. */
+    /** The trailing stop's distance in basis points, or 0. */
     int trailingDelta;
-    /** Of a pending order: the one that must be filled before it is placed. */
+    /** For a pending order, the order that must fill before it is placed. */
     long workingOrderId;
-    /** The order before it that holds what both need; 0 when it shares with none. */
+    /** The preceding order of an OCO pair, whose hold covers both; 0 if none. */
     long sharesWith;
     long quantity;
     long reserved;
@@ -32,7 +32,7 @@ final class OrderState
     long cumQuoteAmount;
     long leavesQuantity;
     OrderStatus status;
-    /** Why it ended; null while it has not, or when a fill ended it. */
+    /** Null while the order is open, and if a fill closed it. */
     CloseReason reason;
 
     OrderState(final OrderAcceptedDecoder order)
@@ -88,19 +88,19 @@ final class OrderState
         return OrderTypes.isConditional(orderType);
     }
 
-    /** Waits for the price to rise to its stop price, rather than to fall. */
+    /** Returns whether a rising price triggers the stop, rather than a falling one. */
     boolean isRising()
     {
         return OrderTypes.isRising(orderType, side);
     }
 
-    /** Waits for a price, or for another order. */
+    /** Returns whether this is an untriggered stop or a pending order of a list. */
     boolean isWaiting()
     {
         return OrderStatus.PENDING_TRIGGER == status || OrderStatus.PENDING_NEW == status;
     }
 
-    /** In the book or on its way through it: it may be filled, reduced and replaced. */
+    /** Returns whether the order is resting or matching, and so can be filled, reduced or replaced. */
     boolean isWorking()
     {
         return OrderStatus.NEW == status || OrderStatus.PARTIALLY_FILLED == status;

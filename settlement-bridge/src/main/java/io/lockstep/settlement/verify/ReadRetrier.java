@@ -51,7 +51,7 @@ final class ReadRetrier
         }
     }
 
-    /** Returns when the condition holds or the timeout has passed. The comparison then shows a store that lags. */
+    /** Returns when the condition holds or the timeout has passed. After a timeout, the comparison reports the lag. */
     void await(final BooleanSupplier condition)
     {
         final long startNs = System.nanoTime();

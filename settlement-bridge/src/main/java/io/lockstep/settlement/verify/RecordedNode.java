@@ -4,24 +4,16 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.settlement.EventSource;
 
-/**
- * The events that one node has recorded.
- */
+/** One node's recording of the event stream. */
 interface RecordedNode
 {
-    /**
-     * @return position up to which the node has recorded events now; 0 when it has none.
-     * @throws Exception when the node does not answer.
-     */
+    /** Returns the current end position of the recording, or 0 if it is empty. */
     long recordedPosition() throws Exception;
 
     /**
-     * Read on, and then follow.
+     * Replays from a checkpoint, and then follows the live stream.
      *
-     * @param checkpoint of the last event that is known.
-     * @param handler    called from {@link EventSource.Tail#poll(int)}.
-     * @return the tail.
-     * @throws Exception when it cannot be started.
+     * @param handler called from {@link EventSource.Tail#poll(int)}.
      */
     EventSource.Tail open(Checkpoint checkpoint, EventHandler handler) throws Exception;
 }

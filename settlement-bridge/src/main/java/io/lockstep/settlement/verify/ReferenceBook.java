@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Assets, instruments, accounts and fees as the events tell, and what follows from them: amounts and rates.
+ * The verifier's model of assets, instruments, accounts and fees. It computes expected amounts and fee rates.
  * Single-threaded.
  */
 final class ReferenceBook
@@ -31,7 +31,6 @@ final class ReferenceBook
     private final Long2ObjectHashMap<AccountState> accounts = new Long2ObjectHashMap<>();
     private final Map<Long, int[]> fees = new HashMap<>();
 
-    /** One instrument. */
     static final class InstrumentState
     {
         final int baseAssetId;
@@ -138,21 +137,13 @@ final class ReferenceBook
         return group << INSTRUMENT_BITS | instrumentId;
     }
 
-    /**
-     * @param instrumentId any.
-     * @return the instrument, or null.
-     */
+    /** Returns null for an unknown instrument. */
     InstrumentState instrument(final int instrumentId)
     {
         return instruments.get(instrumentId);
     }
 
-    /**
-     * @param accountId    that trades.
-     * @param instrumentId in which.
-     * @param isMaker      whether the maker rate is wanted.
-     * @return millionths now in force; null when account or instrument are not known.
-     */
+    /** Returns the account's current fee rate in parts per million, or null for an unknown account or instrument. */
     Integer ratePpm(final long accountId, final int instrumentId, final boolean isMaker)
     {
         final AccountState account = accounts.get(accountId);
@@ -175,9 +166,9 @@ final class ReferenceBook
     }
 
     /**
-     * price × quantity × 10^(quote scale − price scale − quantity scale).
+     * Computes price × quantity × 10^(quote scale − price scale − quantity scale).
      *
-     * @return minor units of the quote asset; -1 when that is not whole, or an asset is not known.
+     * @return minor units of the quote asset, or -1 if that is not an integer or the asset is unknown.
      */
     BigInteger quoteAmount(final InstrumentState instrument, final long price, final long quantity)
     {
@@ -188,9 +179,9 @@ final class ReferenceBook
     }
 
     /**
-     * quantity × 10^(base scale − quantity scale).
+     * Computes quantity × 10^(base scale − quantity scale).
      *
-     * @return minor units of the base asset; -1 when that is not whole, or the asset is not known.
+     * @return minor units of the base asset, or -1 if that is not an integer or the asset is unknown.
      */
     BigInteger baseAmount(final InstrumentState instrument, final long quantity)
     {
@@ -209,10 +200,7 @@ final class ReferenceBook
         return 0 == quotient[1].signum() ? quotient[0] : BigInteger.ONE.negate();
     }
 
-    /**
-     * @param assetId any.
-     * @return decimals of the asset, or -1 when it is not known.
-     */
+    /** Returns the asset's number of decimals, or -1 if it is unknown. */
     int assetScale(final long assetId)
     {
         return assetScales.getOrDefault((int)assetId, -1);

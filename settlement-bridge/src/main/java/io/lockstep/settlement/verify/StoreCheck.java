@@ -17,7 +17,7 @@ public final class StoreCheck
     private final List<Check> absentTables = new ArrayList<>();
     private final BooleanSupplier hasLaterEvents;
 
-    /** Delivers the rows of a table. */
+    /** Supplies a table's rows: from the store, or from a test. */
     @FunctionalInterface
     interface RowSource
     {
@@ -25,18 +25,13 @@ public final class StoreCheck
         boolean scan(String table, Consumer<Fields> target);
     }
 
-    /**
-     * For a store that keeps all rows, and a stream that has ended.
-     *
-     * @param stream that is the truth.
-     * @param model  of it.
-     */
+    /** Creates a check for a store without retention, and a stream that has ended. */
     public StoreCheck(final StreamCheck stream, final EventModel model)
     {
         this(stream, model, new StoreScope(), () -> false);
     }
 
-    /** {@code hasLaterEvents} is asked after the last row, and only if a row seems newer than the range. */
+    /** {@code hasLaterEvents} is called after the last row, and only if a row seems newer than the range. */
     StoreCheck(
         final StreamCheck stream, final EventModel model, final StoreScope scope, final BooleanSupplier hasLaterEvents)
     {
@@ -77,11 +72,7 @@ public final class StoreCheck
         }
     }
 
-    /**
-     * After the last row.
-     *
-     * @return one check for each table.
-     */
+    /** Returns one check per table. Call this after the last row. */
     public List<Check> finish()
     {
         final List<Check> checks = new ArrayList<>(absentTables);

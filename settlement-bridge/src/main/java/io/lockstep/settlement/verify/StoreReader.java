@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Scans whole tables. A page that fails is retried with fewer rows. Single-threaded. */
+/** Scans whole CQL tables. A page that fails is retried with a smaller page size. Single-threaded. */
 public final class StoreReader implements AutoCloseable
 {
     private static final int PAGE_SIZE = 1_000;
@@ -29,9 +29,6 @@ public final class StoreReader implements AutoCloseable
     private final CqlSession session;
     private int pageSize = PAGE_SIZE;
 
-    /**
-     * @param configuration of the store.
-     */
     public StoreReader(final SettlementConfiguration configuration)
     {
         keyspace = configuration.cqlKeyspace();
@@ -39,11 +36,7 @@ public final class StoreReader implements AutoCloseable
         session = retrier.call("connect", () -> CqlSessions.open(configuration));
     }
 
-    /**
-     * Wait until the bridge has come this far, or give up; the check will tell.
-     *
-     * @param eventSeq wanted.
-     */
+    /** Waits until the bridge has written the event. A timeout is silent: the comparison then reports the gap. */
     public void awaitEvent(final long eventSeq)
     {
         retrier.await(() ->
@@ -54,17 +47,12 @@ public final class StoreReader implements AutoCloseable
         });
     }
 
-    /**
-     * Read all tables.
-     *
-     * @param check that gets each row.
-     */
     public void read(final StoreCheck check)
     {
         check.read(this::scan);
     }
 
-    /** Only the paging state marks the end: ScyllaDB sends empty pages before it. */
+    /** Only a null paging state marks the end: ScyllaDB may send empty pages before it. */
     boolean scan(final String table, final Consumer<Fields> target)
     {
         ByteBuffer pagingState = null;
@@ -86,7 +74,7 @@ public final class StoreReader implements AutoCloseable
         return true;
     }
 
-    /** Null when the table or its keyspace does not exist. */
+    /** Returns null if the table or its keyspace does not exist. */
     private AsyncResultSet page(final String table, final ByteBuffer pagingState)
     {
         try

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Decides how much of an expected row the store must still, or already, have. Rows expire, and a store that an earlier
- * release began lacks the older rows of some tables. Single-threaded.
+ * Decides which expected rows and cells the store must hold. Rows expire, and a store that an earlier release created
+ * lacks the older rows of some tables. Single-threaded.
  */
 final class StoreScope
 {
-    /** Allows for clocks that differ. */
+    /** Allows for clock skew. */
     private static final long RETENTION_MARGIN_MS = TimeUnit.HOURS.toMillis(1);
     private static final Set<Table> SUMS = Set.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS);
     private static final Coverage COMPLETE = new Coverage(1, Long.MIN_VALUE);
@@ -34,12 +34,12 @@ final class StoreScope
     private final Set<TableGroup> omittedGroups = EnumSet.noneOf(TableGroup.class);
     private final LongSupplier clockMs;
 
-    /** A row of history_progress: the first event from which some tables are complete. */
+    /** A row of history_progress: the first event from which a table group is complete. */
     private record Coverage(long sinceSeq, long sinceMs)
     {
     }
 
-    /** For a store that keeps all rows. */
+    /** Creates the scope of a store without retention. */
     StoreScope()
     {
         clockMs = System::currentTimeMillis;
@@ -68,7 +68,7 @@ final class StoreScope
         return omittedGroups.contains(group);
     }
 
-    /** An upgrade has added this {@code table.column}. */
+    /** Records that an upgrade has added this {@code table.column}, so older rows may lack it. */
     void onAddedColumn(final String name)
     {
         addedColumns.add(name);
@@ -89,7 +89,7 @@ final class StoreScope
         return coverages.getOrDefault(id, UNKNOWN);
     }
 
-    /** Whether all events of the row were written while the bridge filled its table. */
+    /** Returns whether the row's events fall within its table's coverage. */
     private boolean isCovered(final ExpectedRow row)
     {
         final Coverage sums = coverage(HistoryCoverage.SUMS);
@@ -99,7 +99,7 @@ final class StoreScope
                 row.lastSeq() >= coverage(CqlSink.MAIN).sinceSeq;
             case DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS -> row.firstSeq() >= sums.sinceSeq;
             case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS -> sums.sinceSeq <= 1 || row.beginMs() > sums.sinceMs;
-            // These two rows exist only in a store that has omitted the tables once.
+            // The coverage rows of orders and ledger exist only in a store that has ever omitted those tables.
             case ORDERS, ORDER_HISTORY, USER_TRADES, ORDER_LISTS, TRAILING_STOPS ->
                 row.firstSeq() >= coverages.getOrDefault(HistoryCoverage.ORDERS, COMPLETE).sinceSeq;
             case BALANCE_LEDGER ->
@@ -113,7 +113,7 @@ final class StoreScope
         return isCovered(row) && isComparable(row) && !mayHaveExpired(row.table(), row.lastMs());
     }
 
-    /** The bridge computes some rows from stored ones. They are undefined once those may have been absent. */
+    /** The bridge derives some rows from stored ones. Such a row is undefined if its input may have been absent. */
     boolean isComparable(final ExpectedRow row)
     {
         if (SUMS.contains(row.table()) || Table.DEPOSITS_AND_WITHDRAWALS == row.table())
@@ -123,7 +123,9 @@ final class StoreScope
         return !TableCheck.MUTABLE.contains(row.table()) || isCovered(row);
     }
 
-    /** Whether a cell may be null: the cells that several events wrote expire one after another. */
+    /**
+     * Returns whether a cell may be null: it has expired before the rest of its row, or an upgrade added its column.
+     */
     boolean mayLack(final ExpectedRow row, final String column)
     {
         return row.firstSeq() != row.lastSeq() && mayHaveExpired(row.table(), row.beginMs()) ||

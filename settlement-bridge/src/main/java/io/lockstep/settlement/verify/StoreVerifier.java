@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Compares Kafka and the CQL store with the ranges of the event stream. A store that cannot be read gives no findings,
- * and is not asked again. Single-threaded.
+ * Compares Kafka and the CQL store with each range of the event stream. An unreadable store yields no findings, and is
+ * skipped for later ranges. Single-threaded.
  */
 final class StoreVerifier
 {
@@ -71,7 +71,7 @@ final class StoreVerifier
         }
     }
 
-    /** The highest event sequence that a store has named. */
+    /** Returns the highest eventSeq found in any store. */
     long newestSeq()
     {
         return newestSeq;

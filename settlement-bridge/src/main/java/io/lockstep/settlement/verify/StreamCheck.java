@@ -11,8 +11,9 @@ import org.agrona.collections.LongArrayList;
 import java.nio.ByteOrder;
 
 /**
- * One copy of the event stream, from its first event: gapless sequence, positions as computed, unbroken chain. Keeps
- * the hashes of one range: equal hash means equal bytes, of that event and of all before it. Single-threaded.
+ * Checks one copy of the event stream from event 1: gapless sequence numbers, correct positions and an unbroken hash
+ * chain. It keeps the hashes of the current range, because an equal hash means equal bytes up to and including that
+ * event. Single-threaded.
  */
 public final class StreamCheck
 {
@@ -28,9 +29,6 @@ public final class StreamCheck
     private long chainId;
     private long hash;
 
-    /**
-     * @param name of the copy.
-     */
     public StreamCheck(final String name)
     {
         this.name = name;
@@ -39,10 +37,8 @@ public final class StreamCheck
     }
 
     /**
-     * @param buffer      that holds the event.
-     * @param offset      of its SBE message header.
-     * @param length      of the event.
-     * @param endPosition of the stream after it; 0 when the copy has none.
+     * @param offset of the event's SBE message header.
+     * @param endPosition the stream's position after the event, or 0 if this copy has no positions.
      */
     public void onEvent(final DirectBuffer buffer, final int offset, final int length, final long endPosition)
     {
@@ -71,7 +67,7 @@ public final class StreamCheck
         positions.addLong(position);
     }
 
-    /** Begin the next range after the last event; what is older is forgotten. */
+    /** Starts a new range after the last event, and drops the earlier hashes. */
     public void beginRange()
     {
         sizeBefore = size();
@@ -80,26 +76,19 @@ public final class StreamCheck
         positions.clear();
     }
 
-    /**
-     * @return number of events, of all ranges.
-     */
+    /** Returns the number of events in all ranges so far. */
     public long size()
     {
         return sizeBefore + hashes.size();
     }
 
-    /**
-     * @return first event of the range.
-     */
+    /** Returns the first eventSeq of the current range. */
     public long firstSeq()
     {
         return sizeBefore + 1;
     }
 
-    /**
-     * @param eventSeq from the one before {@link #firstSeq()} to {@link #size()}.
-     * @return hash of the event; before the first of all the chain's id.
-     */
+    /** Returns the chain hash of an event from {@link #firstSeq()} - 1 to {@link #size()}. For 0 it is the chain id. */
     public long hash(final long eventSeq)
     {
         return eventSeq == sizeBefore ? 0 == sizeBefore ? chainId : hashBefore :
@@ -111,42 +100,31 @@ public final class StreamCheck
         return eventSeq >= firstSeq() && eventSeq <= size();
     }
 
-    /** The position after an event of the range. */
+    /** Returns the position after an event of the current range. */
     long position(final long eventSeq)
     {
         return positions.getLong((int)(eventSeq - firstSeq()));
     }
 
-    /**
-     * @return chain that the first event named, unsigned.
-     */
+    /** Returns the unsigned chain id from the genesis event. */
     public long chainId()
     {
         return chainId;
     }
 
-    /**
-     * @return position after the last event.
-     */
+    /** Returns the position after the last event. */
     public long position()
     {
         return position;
     }
 
-    /**
-     * @return where to read on after the last event.
-     */
+    /** Returns the checkpoint from which to resume reading. */
     public Checkpoint checkpoint()
     {
         return new Checkpoint(size(), position, hash);
     }
 
-    /**
-     * Compare with another copy, which must go as far and be the same.
-     *
-     * @param other copy.
-     * @param check to report to.
-     */
+    /** Checks that another copy has the same length and the same hashes. */
     public void compare(final StreamCheck other, final Check check)
     {
         check.require(size() == other.size(),
@@ -159,15 +137,12 @@ public final class StreamCheck
                 () -> other.name + " differs from " + name + " from event " + seq + " on");
             if (hash(eventSeq) != other.hash(eventSeq))
             {
-                // All later events differ too. Reporting them would hide what is wrong with a third copy.
+                // All later hashes differ too, and reporting them would crowd out findings about a third copy.
                 break;
             }
         }
     }
 
-    /**
-     * @return the checks.
-     */
     public java.util.List<Check> checks()
     {
         return java.util.List.of(sequence, chain);

@@ -97,7 +97,7 @@ final class TableCheck
         }
     }
 
-    /** The report of a triggered trailing stop that has no stop price holds SBE's null value. */
+    /** The history row of a triggered trailing stop without a stop price stores SBE's null value, as released. */
     private boolean isReleasedNull(final String column, final Object value)
     {
         return Table.ORDER_HISTORY == table && "stop_price".equals(column) && value.equals(Fields.MISSING);
@@ -115,14 +115,14 @@ final class TableCheck
         }
     }
 
-    /** The last cells of a row expire first if the retention was shortened after its first were written. */
+    /** A row's latest cells, with its eventSeq, expire first if the retention was shortened between its writes. */
     private boolean isOfEarlierRange(final long rowSeq)
     {
         return Fields.MISSING == rowSeq ? scope.expires(table) && MUTABLE.contains(table) :
             rowSeq >= 1 && rowSeq < stream.firstSeq();
     }
 
-    /** filled_buckets names no event, so its bucket must tell whether a later event can have written the row. */
+    /** filled_buckets has no eventSeq, so infer from the bucket whether a later event could have written the row. */
     private boolean mayBeFilledLater(final Fields row)
     {
         final long lastId = switch (row.text("of_table"))
@@ -159,7 +159,7 @@ final class TableCheck
             .collect(Collectors.joining(" ", "row ", ""));
     }
 
-    /** After the last row of the table. */
+    /** Reports the missing rows. Call this after the table's last row. */
     void endRows()
     {
         model.tables().forEachExcept(table, seen, (expected) ->

@@ -16,10 +16,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A Kafka record under comparison. Nothing here throws, whatever the record holds. Single-threaded. */
+/** Assertions on one Kafka record, reported to a {@link Check}. Malformed content never throws. Single-threaded. */
 final class TopicRecord
 {
-    /** Anybody may write to balance.operations, so field names are not cached. */
+    /** balance.operations is untrusted input, so field names are not cached. */
     private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
         .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         .build()).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();

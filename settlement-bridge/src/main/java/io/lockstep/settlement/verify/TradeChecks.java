@@ -8,8 +8,8 @@ import io.lockstep.sbe.event.TradeDecoder;
 import java.math.BigInteger;
 
 /**
- * What must be true of a trade by itself: its amounts, its fees by the rates in force, and in an auction its price and
- * the quantity of them all. Single-threaded.
+ * Checks each trade's amounts, its fees at the current rates, and an auction's price and total quantity.
+ * Single-threaded.
  */
 final class TradeChecks
 {
@@ -33,7 +33,7 @@ final class TradeChecks
         this.reference = reference;
     }
 
-    /** The trades of the auction, if there was one, follow in the same command. */
+    /** Records an auction's uncrossing, if any. Its trades follow in the same command. */
     void uncrossed(final InstrumentStatusChangedDecoder change)
     {
         final boolean hasPrice = InstrumentStatusChangedDecoder.auctionPriceNullValue() != change.auctionPrice();
@@ -46,7 +46,7 @@ final class TradeChecks
         auctionLeft = hasQuantity ? change.auctionQuantity() : 0;
     }
 
-    /** After a command everything that was to be traded is. */
+    /** Checks that an auction's whole quantity has traded by the end of its command. */
     void endCommand(final long eventSeq)
     {
         if (0 != auctionLeft)
@@ -58,7 +58,7 @@ final class TradeChecks
         }
     }
 
-    /** Before the trade's legs. */
+    /** Checks a trade. Call this before its legs are applied to the ledger. */
     void trade(final TradeDecoder trade)
     {
         final long tradeId = trade.tradeId();
@@ -94,7 +94,7 @@ final class TradeChecks
         instrument.lastPrice = trade.price();
     }
 
-    /** Rounded up; a rebate rounded down and never more than what revenue has. */
+    /** A fee is rounded up. A rebate is rounded down, and capped at the revenue account's balance. */
     private void fee(
         final TradeDecoder trade,
         final long accountId,

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.verify;
 
-/** A store did not answer, however often it was asked. That says nothing about its contents. */
+/** A store could not be read despite retries. This implies nothing about its contents. */
 final class UnreadableStoreException extends RuntimeException
 {
     private static final long serialVersionUID = 1;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The verifier's process. It prints one line per check and only reads. The exit code is 0 when all checks hold, 1 on a
- * difference, and 2 when it could not compare everything.
+ * The main class of verify. It only reads, and prints one line per check. Exit codes: 0 when all checks pass, 1 on a
+ * difference, 2 when it could not compare everything.
  */
 public final class Verify
 {
@@ -47,7 +47,7 @@ public final class Verify
             commandLine.lastSeq(), this::tell);
     }
 
-    /** On the way, now and then. */
+    /** Prints progress at most every ten seconds. */
     private void tell(final String progress)
     {
         if (System.nanoTime() - toldNs > PROGRESS_NS)
@@ -57,20 +57,15 @@ public final class Verify
         }
     }
 
-    /**
-     * Verify, once.
-     *
-     * @param args see --help.
-     */
     public static void main(final String[] args)
     {
         if (null == System.getProperty(LOG_CONFIGURATION))
         {
-            // The bridge's log goes to where our lines go; ours must stay readable.
+            // The bridge logs to standard output, which would garble the report.
             System.setProperty(LOG_CONFIGURATION, "logback-verify.xml");
         }
         final VerifyCommandLine commandLine = VerifyCommandLine.read(args);
-        // Not the bridge's own driver: it may stop at any time.
+        // Use a private media driver, because the bridge's may stop at any time.
         final String aeronDir = commandLine.configuration().aeronDir() + "-verify-" + ProcessHandle.current().pid();
         int exitCode = VerifyResult.EXIT_INCOMPLETE;
         MediaDriver driver = null;
@@ -182,7 +177,7 @@ public final class Verify
         endStage("cql");
     }
 
-    /** A node that fails now proves nothing against the store that named the event. */
+    /** If the node fails now, report the node as unreadable rather than blame the store. */
     private long recordedEvent(final long wanted)
     {
         try

@@ -12,13 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the verifier is asked for.
+ * The parsed arguments of verify.
  *
- * @param configuration of the bridge.
- * @param leftOut       ids of nodes that are not to be read.
- * @param firstSeq      first event that the stores are asked for.
- * @param lastSeq       event after which nothing more is read than the rest of its command.
- * @param metricsFile   to write the result to, or null.
+ * @param leftOut ids of the nodes to exclude.
+ * @param firstSeq first event to compare with the stores.
+ * @param lastSeq reading stops at the end of this event's command.
+ * @param metricsFile where to write the result, or null.
  */
 record VerifyCommandLine(
     SettlementConfiguration configuration, Set<Integer> leftOut, long firstSeq, long lastSeq, Path metricsFile)
@@ -30,12 +29,7 @@ record VerifyCommandLine(
     private static final List<String> OPTIONS = List.of(WITHOUT_NODE, FROM_EVENT, TO_EVENT, METRICS_FILE);
     static final int EXIT_USAGE = 2;
 
-    /**
-     * Read the command line; does not return when there is nothing to run.
-     *
-     * @param args of the process.
-     * @return what it says.
-     */
+    /** Parses the arguments. Exits the process after --help or a usage error. */
     static VerifyCommandLine read(final String[] args)
     {
         final Map<String, String> options = new HashMap<>();
@@ -82,12 +76,7 @@ record VerifyCommandLine(
             firstSeq, lastSeq, null == metricsFile ? null : Path.of(metricsFile));
     }
 
-    /**
-     * @param option that has the value.
-     * @param text   of an event's sequence.
-     * @return the sequence.
-     * @throws ConfigurationException when it is none.
-     */
+    /** Parses an option's value as an eventSeq. */
     static long event(final String option, final String text)
     {
         try
@@ -100,16 +89,15 @@ record VerifyCommandLine(
         }
         catch (final NumberFormatException ignore)
         {
-            // Told below.
+            // Reported below.
         }
         throw new ConfigurationException(option + ": must be a whole number, at least 1, not " + text);
     }
 
     /**
-     * @param text      ids with commas between them.
-     * @param nodeCount of the cluster.
-     * @return the ids.
-     * @throws ConfigurationException when one is no node, or when no node would be left.
+     * Parses comma-separated node ids.
+     *
+     * @throws ConfigurationException when an id is out of range, or all nodes are excluded.
      */
     static Set<Integer> nodes(final String text, final int nodeCount)
     {

@@ -2,16 +2,14 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.settlement.ConfigurationException;
 
-/**
- * How many events fit into memory at a time: what must be found in the stores is held until it was.
- */
+/** Sizes a range of events to fit the heap. The expected rows of a range stay in memory until they are compared. */
 final class VerifyHeap
 {
     private static final int MIB_SHIFT = 20;
-    /** What balances, open orders and the stores' clients take. */
+    /** Heap reserved for balances, open orders and the stores' clients. */
     private static final long FIXED = 64L << MIB_SHIFT;
     private static final long LEAST_RANGE = 10L << MIB_SHIFT;
-    /** A stream of nothing but trades takes 3.6 bytes a byte; the comparison and the collector need the rest. */
+    /** A stream of only trades needs 3.6 heap bytes per event byte; the rest is for the comparison and the GC. */
     private static final int HEAP_PER_BYTE = 6;
 
     private VerifyHeap()
@@ -19,9 +17,9 @@ final class VerifyHeap
     }
 
     /**
-     * @param maxHeap bytes that this JVM may use.
-     * @return bytes of events to verify at a time.
-     * @throws ConfigurationException if that is next to nothing; says what would be enough.
+     * Returns the bytes of events to verify at a time.
+     *
+     * @throws ConfigurationException when the heap is too small; the message names a sufficient size.
      */
     static long rangeBytes(final long maxHeap)
     {

@@ -13,16 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * What came of all checks, over all ranges: for a person, and for the machine that called. Single-threaded.
- */
+/** Collects the checks of all ranges into the report, the exit code and the metrics file. Single-threaded. */
 final class VerifyResult
 {
     static final int EXIT_DIFFERENCE = 1;
     /** Nothing differs, but not everything was compared. */
     static final int EXIT_INCOMPLETE = 2;
 
-    /** What a run tells Prometheus. */
     static final MetricList LIST = new MetricList();
 
     private static final Metric OK = LIST.gauge(
@@ -39,7 +36,7 @@ final class VerifyResult
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private final Map<String, String> unreadable = new LinkedHashMap<>();
 
-    /** Checks of the same name count as one. */
+    /** Merges checks by name. */
     void add(final Collection<Check> more)
     {
         for (final Check check : more)
@@ -84,7 +81,7 @@ final class VerifyResult
         return lines;
     }
 
-    /** For the end of the summary line. */
+    /** Returns the summary line's suffix that names the unreadable sources, or an empty string. */
     String notCompared()
     {
         return unreadable.isEmpty() ? "" : ", NOT compared: " + String.join(", ", unreadable.keySet());
@@ -96,12 +93,10 @@ final class VerifyResult
     }
 
     /**
-     * Write the result as metrics.
+     * Writes the result in the Prometheus text format.
      *
-     * @param file     to write.
-     * @param firstSeq first event of the first range that was compared with the stores.
-     * @param lastSeq  last event that was read.
-     * @param tookMs   how long it all took.
+     * @param firstSeq first event that was compared with the stores.
+     * @param lastSeq last event that was read.
      */
     void write(final Path file, final long firstSeq, final long lastSeq, final long tookMs) throws IOException
     {
