@@ -2,21 +2,17 @@ package io.lockstep.core;
 
 import io.lockstep.core.types.AccountStatus;
 
-/**
- * A command to change an account's status or fee group, or to cancel all of its orders. The adapter reuses the object.
- */
+/** A command to change an account's status or fee group, or to cancel all of its orders. Mutable and reused. */
 public final class AccountUpdate
 {
     public long accountId;
-    /** Whether to change the status. */
     public boolean hasStatus;
     /** New status, null for an unknown code. */
     public AccountStatus status;
-    /** Whether to change the fee group. */
     public boolean hasFeeGroup;
     public int feeGroupId;
     /** Whether to cancel all open orders. */
     public boolean isCancelOrders;
-    /** False when the command had an unknown code for {@link #isCancelOrders}. */
+    /** False when the command had an unknown enum code for {@link #isCancelOrders}. */
     public boolean isCancelOrdersKnown;
 }

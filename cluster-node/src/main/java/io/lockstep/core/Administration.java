@@ -10,9 +10,7 @@ import io.lockstep.core.ubs.Account;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Applies an administrator's changes of accounts and fees.
- */
+/** Validates and applies administrative commands: account updates, fee rates and order rate limits. */
 final class Administration
 {
     private static final RequestId NO_REQUEST_ID = new RequestId();
@@ -100,7 +98,7 @@ final class Administration
         return outcome;
     }
 
-    /** For all accounts that have no limits of their own, or for one. */
+    /** An account id of NULL_VALUE sets the exchange-wide limits. */
     CommandOutcome setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
         final OrderRates rates = state.orderRates;

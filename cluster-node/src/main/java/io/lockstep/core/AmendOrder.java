@@ -2,16 +2,14 @@ package io.lockstep.core;
 
 import io.lockstep.core.types.RequestId;
 
-/**
- * A command to reduce an order's quantity. The order keeps its priority. The adapter reuses the object.
- */
+/** A command to reduce an order's quantity without losing time priority. Mutable and reused. */
 public final class AmendOrder
 {
     public final OrderReference target = new OrderReference();
     /** New total quantity, the filled part included, as a mantissa. */
     public long quantity;
-    /** Client order id from now on, or empty to keep the one that it has. */
+    /** New client order id, or empty to keep the current one. */
     public final RequestId newClientOrderId = new RequestId();
-    /** Whether the new id may be that of any closed order, and not only of a cancelled one. */
+    /** Whether the new id may belong to any closed order. Otherwise only a cancelled order's id can be reused. */
     public boolean isIdFreedByClose;
 }

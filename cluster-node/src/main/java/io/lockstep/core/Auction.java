@@ -9,11 +9,10 @@ import io.lockstep.core.types.Side;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Uncrosses a book at one price: the one with the largest traded quantity. Among equals the smallest surplus counts,
- * then the price nearest to the last trade or reference price, then the lowest.
+ * Uncrosses a book at the single price that maximises the traded quantity. Ties go to the smallest surplus, then to the
+ * price nearest to the last trade or reference price, then to the lowest price.
  * <p>
- * Demand and supply change only at price levels. All prices between two levels are thus one range, and there are no
- * more ranges than levels.
+ * Demand and supply change only at price levels, so all prices between two levels are evaluated as one range.
  */
 final class Auction
 {
@@ -46,14 +45,13 @@ final class Auction
         return lots;
     }
 
-    /** Forgets the last auction. */
     void clear()
     {
         priceTicks = NULL_VALUE;
         lots = NULL_VALUE;
     }
 
-    /** Finds the price and the traded quantity. It does not change the book. */
+    /** Computes the auction price and the traded quantity without changing the book. */
     void find(final Instrument instrument)
     {
         clear();
@@ -75,7 +73,7 @@ final class Auction
         }
         long supplyLots = asks.volumeLots(asks.level(askTicks));
         long fromTicks = askTicks;
-        // A range ends at the lowest remaining bid or one tick below the next ask.
+        // A price range ends at the lowest remaining bid or one tick below the next ask.
         while (BookSide.NONE != bidTicks)
         {
             final long nextAskTicks = asks.worseTicks(askTicks);
@@ -96,7 +94,7 @@ final class Auction
         }
     }
 
-    /** Compares a range with the best one so far. Calls go from low to high prices, so the lower of two equals wins. */
+    /** Keeps a price range if it beats the best so far. Ranges arrive in ascending order, so the lower wins a tie. */
     private void look(final long fromTicks, final long toTicks, final long demandLots, final long supplyLots)
     {
         final long tradedLots = Math.min(demandLots, supplyLots);
@@ -118,7 +116,7 @@ final class Auction
         return NULL_VALUE != anchorTicks && Math.abs(ticks - anchorTicks) < Math.abs(priceTicks - anchorTicks);
     }
 
-    /** Trades the quantity that {@link #find} found, always the best bid with the best ask. */
+    /** Trades the quantity that {@link #find} computed, always matching the best bid with the best ask. */
     void uncross(final Instrument instrument)
     {
         long leftLots = NULL_VALUE == lots ? 0 : lots;

@@ -4,9 +4,7 @@ import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.BalanceLeg;
 
-/**
- * A change of one balance by a money command. The object is reused, so read it before the event returns.
- */
+/** A change of one balance by a money command. The object is reused: it is valid only during the event callback. */
 public final class BalanceChange
 {
     /** The balance after the change. */

@@ -1,13 +1,14 @@
 package io.lockstep.core;
 
 /**
- * A command to cancel an account's open orders after a while, unless it comes again. The adapter reuses the object.
+ * A dead man's switch: cancels an account's open orders after a countdown, unless the command is repeated before then.
+ * Mutable and reused.
  */
 public final class CancelAllAfter
 {
     public long accountId;
     /** Instrument, or 0 for all. */
     public int instrumentId;
-    /** Time from the command on; 0 ends the countdown. */
+    /** Delay from this command until the orders are cancelled; 0 disarms the switch. */
     public long countdownNs;
 }

@@ -9,7 +9,7 @@ import io.lockstep.core.types.RejectCode;
 import java.util.Arrays;
 
 /**
- * The result of a command, as far as events do not carry it. The object is reused: it is valid until the next command.
+ * The part of a command's result that events do not carry. The object is reused: it is valid until the next command.
  */
 public final class CommandOutcome
 {
@@ -55,7 +55,7 @@ public final class CommandOutcome
         return addOrderState(order);
     }
 
-    /** Adds an order of the same list. */
+    /** Adds another order of the same order list. */
     CommandOutcome addOrderState(final Order order)
     {
         orderStates[orderStateCount++].set(order);
@@ -69,52 +69,48 @@ public final class CommandOutcome
         return this;
     }
 
-    /** @return NONE when the command was applied, now or earlier. */
+    /** Returns NONE when the command was applied, now or earlier. */
     public RejectCode code()
     {
         return code;
     }
 
-    /** @return whether the command changed nothing, because its effect existed already. */
+    /** Whether the command changed nothing because it had already taken effect. */
     public boolean isDuplicate()
     {
         return isDuplicate;
     }
 
-    /** @return whether {@link #orderState} is part of the answer. */
+    /** Whether {@link #orderState} is part of the reply. */
     public boolean hasOrderState()
     {
         return orderStateCount > 0;
     }
 
-    /** @return the order that a query or a repeated command names. */
+    /** Returns the order that a query or a duplicate command refers to. */
     public OrderState orderState()
     {
         return orderStates[0];
     }
 
-    /** @return number of orders that the answer has. Only a repeated order list has several. */
+    /** Returns the number of orders in the reply. Only a duplicate order list has more than one. */
     public int orderStateCount()
     {
         return orderStateCount;
     }
 
-    /**
-     * @param number from 0, below {@link #orderStateCount}.
-     * @return the order.
-     */
     public OrderState orderState(final int number)
     {
         return orderStates[number];
     }
 
-    /** @return available amount after a money command, NULL_VALUE after other commands. */
+    /** Returns the available amount after a money command, NULL_VALUE after other commands. */
     public long available()
     {
         return available;
     }
 
-    /** @return held amount after a money command, NULL_VALUE after other commands. */
+    /** Returns the held amount after a money command, NULL_VALUE after other commands. */
     public long held()
     {
         return held;
@@ -127,8 +123,8 @@ public final class CommandOutcome
     }
 
     /**
-     * @return number of orders that the command cancelled, when it can cancel several. For an order that was refused
-     *         because of its account's order rate, the limit.
+     * Returns the number of orders that a bulk cancel closed. For an order rejected by a rate limit, returns that
+     * limit.
      */
     public int affectedOrders()
     {

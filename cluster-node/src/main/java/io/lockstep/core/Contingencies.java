@@ -7,7 +7,8 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.ubs.BalanceLeg;
 
 /**
- * Applies what happens to one order of a list to the others. Ordinary orders never come here.
+ * Applies the OCO and OTO rules: when one order of a list fills, triggers or closes, this class expires or activates
+ * the others.
  */
 final class Contingencies
 {
@@ -25,7 +26,7 @@ final class Contingencies
         other = state.memory.newView();
     }
 
-    /** A resting order was filled in part or completely, or lost quantity to self-trade prevention. */
+    /** Called when a resting order was partly or fully filled, or lost quantity to self-trade prevention. */
     void onExecuted(final Order order)
     {
         if (!isWorking(order.orderId()))
@@ -34,14 +35,14 @@ final class Contingencies
         }
     }
 
-    /** Whether others of its list are placed when this order is filled. */
+    /** Whether this is the working order of an OTO or OTOCO list, whose fill activates the pending orders. */
     private boolean isWorking(final long orderId)
     {
         final int list = state.lists.find(orderId);
         return OrderLists.NONE != list && state.lists.contingencyType(list).hasWorkingOrder();
     }
 
-    /** An order of a list ends. When a working order was filled, the pending orders are due. */
+    /** Called when an order of a list closes. A filled working order makes the pending orders due for activation. */
     void onEnded(final Order order, final OrderStatus status)
     {
         final long orderId = order.orderId();
@@ -52,11 +53,11 @@ final class Contingencies
         state.lists.onOrderEnded(orderId);
     }
 
-    /** A stop price was reached. The order needs all of its hold, of which the others gave back their part. */
+    /** Expires the rest of a triggered order's list, and raises the order's shared hold to the full amount. */
     void onTriggered(final Order order)
     {
         final long releasedAmount = endOthers(order.orderId(), OrderStatus.EXPIRED);
-        // What a buyer needs that follows the price depends on the moment, so it takes over all that the list held.
+        // A trailing market buy has no fixed cost, so it takes over everything that the list held.
         final long missingAmount = 0 != order.trailingBps() && !order.hasLimit() ? releasedAmount :
             OrderRules.fullHold(order) - order.heldAmount();
         if (missingAmount > 0)
@@ -67,7 +68,7 @@ final class Contingencies
         }
     }
 
-    /** Ends the open orders of the same list. Returns what they held. */
+    /** Closes the other open orders of the list. Returns the amount that they held. */
     long endOthers(final long orderId, final OrderStatus status)
     {
         final OrderLists lists = state.lists;

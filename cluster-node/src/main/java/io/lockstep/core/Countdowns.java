@@ -9,21 +9,23 @@ import io.lockstep.core.ubs.UBSCore;
 import java.util.Arrays;
 
 /**
- * Times at which open orders are cancelled unless their owner calls again: one for each account, and one for each of
- * its instruments. A binary heap has them by time, then by account id and instrument id. Only growth allocates.
+ * The armed dead man's switches. Each is a countdown, for one account in one or all instruments, at whose deadline the
+ * open orders are cancelled.
+ * <p>
+ * A binary heap orders the countdowns by deadline, account id and instrument id. Only growth allocates.
  */
 final class Countdowns
 {
     /** No countdown. */
     static final int NONE = 0;
-    /** In place of an instrument: the orders of the account in all instruments. */
+    /** Sentinel instrument id: the countdown covers all instruments. */
     static final int EVERYWHERE = 0;
 
     private static final int LENGTH = 24;
     private static final int DEADLINE_NS = 0;
     private static final int ACCOUNT_INDEX = 8;
     private static final int INSTRUMENT_ID = 12;
-    /** A free record has the next free one here. */
+    /** In a free record this field links to the next free record. */
     private static final int HEAP_INDEX = 16;
 
     private final UBSCore ubs;
@@ -47,7 +49,7 @@ final class Countdowns
         return nextDeadlineNs <= nowNs;
     }
 
-    /** The countdown that ends first. */
+    /** Returns the countdown with the earliest deadline. */
     int first()
     {
         return heap[0];
@@ -77,7 +79,7 @@ final class Countdowns
         return Hashing64.finish((long)accountIndex << Integer.SIZE | instrumentId);
     }
 
-    /** Begins a countdown, or begins it anew. */
+    /** Starts or restarts a countdown. */
     void set(final int accountIndex, final int instrumentId, final long deadlineNs)
     {
         final int known = find(accountIndex, instrumentId);
@@ -171,7 +173,7 @@ final class Countdowns
         memory.putInt((long)countdown * LENGTH + HEAP_INDEX, index);
     }
 
-    /** The index of an account may differ between nodes, so its id decides. */
+    /** Ties are broken by account id, because account indexes may differ between nodes. */
     private boolean isBefore(final int countdown, final int other)
     {
         if (deadlineNs(countdown) != deadlineNs(other))
@@ -199,7 +201,7 @@ final class Countdowns
         return memory.getInt((long)countdown * LENGTH + INSTRUMENT_ID);
     }
 
-    /** All countdowns as a new array, from the one that ends first. */
+    /** Returns all countdowns in a new array, earliest deadline first. */
     int[] inOrder()
     {
         final Integer[] sorted = new Integer[size];

@@ -11,11 +11,12 @@ import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * The replicated state. Whatever the next command depends on must be here, because snapshots save only this.
+ * The replicated state of the core. Everything that a later command depends on must be here, because snapshots save
+ * nothing else of the core.
  */
 final class ExchangeState
 {
-    /** Most revenue balances that a new instrument can open. */
+    /** A new instrument opens at most this many balances in the revenue account. */
     static final int REVENUE_BALANCES = 2;
 
     final ReferenceData referenceData = new ReferenceData();
@@ -28,11 +29,11 @@ final class ExchangeState
     final OrderRates orderRates = new OrderRates();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
-    /** Name of the event chain; 0 before genesis. */
+    /** Identifies the event chain; 0 before genesis. */
     long chainId;
-    /** Commands of later levels are refused, so that nodes of an older release can share the cluster. */
+    /** Commands of higher feature levels are rejected, so that nodes of an older release can share the cluster. */
     int featureLevel;
-    /** Cluster time of the current command. It never goes back. */
+    /** Cluster time of the current command. It never decreases. */
     long nowNs;
     long nextOrderId = 1;
     long nextTradeId = 1;
@@ -58,7 +59,7 @@ final class ExchangeState
     void begin(final long chainId)
     {
         this.chainId = chainId;
-        // Traders do not know the name of the chain, so they cannot compute this secret.
+        // Traders do not know the chain id, so they cannot compute the secret that salts client order id hashes.
         orders.idSecret(Hashing64.finish(chainId));
         if (isInitialised())
         {

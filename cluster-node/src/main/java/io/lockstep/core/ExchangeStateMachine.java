@@ -16,10 +16,11 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * The exchange: balances and order books as one deterministic state machine. Adapters call this class.
+ * The exchange's balances and order books as one deterministic state machine, and the entry point of the core.
  * <p>
- * A command is first checked completely. A refused command changes nothing. Then funds are held, orders are matched and
- * trades are settled. {@link ExchangeEvents} gets every change, and the {@link CommandOutcome} is the result.
+ * A command is validated completely first, so a rejected command changes nothing. Then funds are held, orders are
+ * matched and trades are settled. {@link ExchangeEvents} receives every change, and the {@link CommandOutcome} is the
+ * result.
  * <p>
  * The caller supplies the time. Single-threaded; allocates nothing after warm-up.
  */
@@ -41,7 +42,6 @@ public final class ExchangeStateMachine
     private final Administration administration;
     private final Lookahead lookahead = new Lookahead(state);
 
-    /** @param events receiver of all changes. */
     public ExchangeStateMachine(final ExchangeEvents events)
     {
         this.events = events;
@@ -56,10 +56,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * Set the time, expire orders that are due, end countdowns, and forget old transfers. Call it before every
-     * command. A timestamp before the last one counts as the last one.
-     *
-     * @param timestampNs cluster time.
+     * Advances cluster time: expires GTD orders, fires dead man's switches and evicts old transfers. Call it before
+     * every command. A timestamp earlier than the current time leaves the time unchanged.
      */
     public void advanceTime(final long timestampNs)
     {
@@ -69,26 +67,22 @@ public final class ExchangeStateMachine
         sweep.endCountdowns();
     }
 
-    /**
-     * @param timestampNs cluster time.
-     * @return the time that {@link #advanceTime} would set, which never goes back.
-     */
+    /** Returns the time that {@link #advanceTime} would set for this timestamp. */
     public long timeAt(final long timestampNs)
     {
         return Math.max(state.nowNs, timestampNs);
     }
 
-    /** @return cluster time of the current command, which never goes back. */
+    /** Returns the cluster time of the current command, which never decreases. */
     public long nowNs()
     {
         return state.nowNs;
     }
 
     /**
-     * Initialise the exchange. Before this, all other commands are refused with NOT_INITIALISED.
+     * Initialises the exchange. Until then all other commands are rejected with NOT_INITIALISED.
      *
-     * @param id name of the event chain, not 0.
-     * @return the outcome.
+     * @param id identifies the event chain; not 0.
      */
     public CommandOutcome genesis(final long id)
     {
@@ -107,11 +101,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * Genesis of a cluster whose nodes all have this release, or a later one.
-     *
-     * @param id           name of the event chain, not 0.
-     * @param featureLevel from 0. It is ignored when the chain has begun.
-     * @return the outcome.
+     * Initialises the exchange at a feature level that all nodes support. The level is ignored if the exchange is
+     * already initialised.
      */
     public CommandOutcome genesis(final long id, final int featureLevel)
     {
@@ -127,12 +118,7 @@ public final class ExchangeStateMachine
         return outcome;
     }
 
-    /**
-     * Take the commands that later releases added.
-     *
-     * @param featureLevel not lower than the present one.
-     * @return the outcome.
-     */
+    /** Enables the commands and rules of a feature level. A level below the current one is rejected. */
     public CommandOutcome setFeatureLevel(final int featureLevel)
     {
         if (!begin())
@@ -151,13 +137,13 @@ public final class ExchangeStateMachine
         return outcome;
     }
 
-    /** @return level of the commands that are taken; 0 for those of the first release. */
+    /** Returns the enabled feature level; 0 allows only the commands of the first release. */
     public int featureLevel()
     {
         return state.featureLevel;
     }
 
-    /** Resets the outcome. Returns false, with a refusal, before genesis. */
+    /** Resets the outcome. Before genesis, rejects the command and returns false. */
     private boolean begin()
     {
         outcome.reset();
@@ -168,10 +154,7 @@ public final class ExchangeStateMachine
         return state.isInitialised();
     }
 
-    /**
-     * @param asset to create. An equal asset that exists makes the command a duplicate.
-     * @return the outcome.
-     */
+    /** Creates an asset. The command is a duplicate if an identical asset exists. */
     public CommandOutcome createAsset(final Asset asset)
     {
         if (!begin())
@@ -192,10 +175,7 @@ public final class ExchangeStateMachine
         return outcome;
     }
 
-    /**
-     * @param definition of the instrument to create. An equal one that exists makes the command a duplicate.
-     * @return the outcome.
-     */
+    /** Creates an instrument. The command is a duplicate if an identical instrument exists. */
     public CommandOutcome createInstrument(final InstrumentDefinition definition)
     {
         if (!begin())
@@ -223,9 +203,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * @param accountId  of the account to create. An equal one that exists makes the command a duplicate.
-     * @param feeGroupId fee group; 0 pays the instrument's own rates.
-     * @return the outcome.
+     * Creates an account. The command is a duplicate if an identical account exists. Fee group 0 pays each instrument's
+     * own rates.
      */
     public CommandOutcome createAccount(final long accountId, final int feeGroupId)
     {
@@ -263,121 +242,81 @@ public final class ExchangeStateMachine
         return outcome.reject(code);
     }
 
-    /**
-     * @param command deposit.
-     * @return the outcome, with the balance after it.
-     */
     public CommandOutcome deposit(final MoneyCommand command)
     {
         return begin() ? treasury.move(command, BalanceReason.DEPOSIT) : outcome;
     }
 
-    /**
-     * @param command withdrawal in one step.
-     * @return the outcome, with the balance after it.
-     */
+    /** Withdraws in a single step. The outcome has the resulting balance. */
     public CommandOutcome withdraw(final MoneyCommand command)
     {
         return begin() ? treasury.move(command, BalanceReason.WITHDRAWAL) : outcome;
     }
 
-    /**
-     * @param command new order. A repeated command is a duplicate, and the outcome has the order as it is now.
-     * @return the outcome.
-     */
+    /** Places an order. A resent command is a duplicate, and its outcome has the order's current state. */
     public CommandOutcome placeOrder(final PlaceOrder command)
     {
         return begin() ? orders.place(command) : outcome;
     }
 
-    /**
-     * @param command order to cancel. If it is cancelled already, the command is a duplicate.
-     * @return the outcome.
-     */
+    /** Cancels an order. The command is a duplicate if the order is already cancelled. */
     public CommandOutcome cancelOrder(final OrderReference command)
     {
         return begin() ? orders.cancel(command) : outcome;
     }
 
-    /**
-     * @param command to place a stop order that follows the price. A repeated command is a duplicate, and the outcome
-     *                has the order as it is now.
-     * @return the outcome.
-     */
+    /** Places a trailing stop. A resent command is a duplicate, and its outcome has the order's current state. */
     public CommandOutcome placeTrailingStop(final PlaceTrailingStop command)
     {
         return begin() ? trailingStops.place(command) : outcome;
     }
 
     /**
-     * @param command to place several orders that depend on each other, all or none. A repeated command is a duplicate,
-     *                and the outcome has the orders as they are now.
-     * @return the outcome.
+     * Places an OCO, OTO or OTOCO list atomically. A resent command is a duplicate, and its outcome has the orders'
+     * current states.
      */
     public CommandOutcome placeOrderList(final PlaceOrderList command)
     {
         return begin() ? orderLists.place(command) : outcome;
     }
 
-    /**
-     * @param command list whose open orders to cancel. If it is cancelled already, the command is a duplicate.
-     * @return the outcome.
-     */
+    /** Cancels the open orders of a list. The command is a duplicate if the list is already cancelled. */
     public CommandOutcome cancelOrderList(final ListReference command)
     {
         return begin() ? orderLists.cancel(command) : outcome;
     }
 
-    /**
-     * @param command to cancel an order and place a new one. Either both happen or neither.
-     * @return the outcome.
-     */
+    /** Cancels an order and places a new one, atomically. */
     public CommandOutcome replaceOrder(final ReplaceOrder command)
     {
         return begin() ? orders.replace(command) : outcome;
     }
 
-    /**
-     * @param command to reduce an order's quantity. The order keeps its priority.
-     * @return the outcome.
-     */
+    /** Reduces an order's quantity. The order keeps its time priority. */
     public CommandOutcome amendOrder(final AmendOrder command)
     {
         return begin() ? orders.amend(command) : outcome;
     }
 
-    /**
-     * @param command to change an order's price. The order keeps its id and queues behind all others at the new price.
-     * @return the outcome.
-     */
+    /** Changes an order's price. The order keeps its id and loses its time priority. */
     public CommandOutcome moveOrder(final MoveOrder command)
     {
         return begin() ? orders.move(command) : outcome;
     }
 
-    /**
-     * @param command to cancel an account's orders.
-     * @return the outcome, with the number of orders cancelled.
-     */
+    /** Cancels an account's open orders. The outcome has their number. */
     public CommandOutcome massCancel(final MassCancel command)
     {
         return begin() ? sweep.massCancel(command) : outcome;
     }
 
-    /**
-     * @param command to cancel an account's orders after a while, unless it comes again.
-     * @return the outcome.
-     */
+    /** Arms, restarts or disarms an account's dead man's switch. */
     public CommandOutcome cancelAllAfter(final CancelAllAfter command)
     {
         return begin() ? sweep.cancelAllAfter(command) : outcome;
     }
 
-    /**
-     * Cancel all open orders of an account whose last trading session has closed.
-     *
-     * @param accountId any value.
-     */
+    /** Cancels all open orders of an account whose last trading session has closed. Ignores an unknown account. */
     public void cancelOnDisconnect(final long accountId)
     {
         final int accountIndex = state.ubs.accountIndex(accountId);
@@ -388,8 +327,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * @param command to change an account's status or fee group, or to cancel all of its orders.
-     * @return the outcome, with the number of orders cancelled.
+     * Changes an account's status or fee group, or cancels all of its orders. The outcome has the number of orders
+     * cancelled.
      */
     public CommandOutcome updateAccount(final AccountUpdate command)
     {
@@ -397,31 +336,26 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * @param instrumentId of an instrument.
-     * @param status       new status, null for an unknown code.
-     * @return the outcome, with the number of orders cancelled.
+     * Changes an instrument's status. The outcome has the number of orders cancelled.
+     *
+     * @param status null for an unknown enum code.
      */
     public CommandOutcome setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
         return begin() ? instruments.setStatus(instrumentId, status) : outcome;
     }
 
-    /**
-     * Halt every instrument in which orders can trade.
-     *
-     * @return the outcome, a duplicate when there is none.
-     */
+    /** Halts every instrument that is TRADING or POST_ONLY. The command is a duplicate if there is none. */
     public CommandOutcome haltTrading()
     {
         return begin() ? instruments.haltTrading() : outcome;
     }
 
     /**
-     * @param feeGroupId   group, 0 for the instrument's own rates.
-     * @param instrumentId instrument, 0 for all where the group has no other rates.
-     * @param makerFeePpm  millionths, negative for a rebate.
-     * @param takerFeePpm  millionths.
-     * @return the outcome.
+     * Sets fee rates, in parts per million. A negative maker rate is a rebate.
+     *
+     * @param feeGroupId 0 for the instrument's own rates.
+     * @param instrumentId 0 for the group's default rates.
      */
     public CommandOutcome setFees(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
@@ -430,72 +364,50 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * Limit how many orders an account may place, by cluster time.
+     * Limits how many orders an account may place, by cluster time. A limit of 0 is unlimited; -1 selects the
+     * exchange-wide limit.
      *
-     * @param accountId     whose limits; NULL_VALUE for all accounts that have none of their own.
-     * @param perTenSeconds most new orders in ten seconds; 0 for any, -1 for the limit of all accounts.
-     * @param perDay        most new orders in a day, likewise.
-     * @return the outcome.
+     * @param accountId NULL_VALUE to set the exchange-wide limits.
      */
     public CommandOutcome setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
         return begin() ? administration.setOrderRates(accountId, perTenSeconds, perDay) : outcome;
     }
 
-    /**
-     * @param command transfer from one account to another.
-     * @return the outcome, with the payer's balance after it.
-     */
+    /** Transfers between two accounts. The outcome has the payer's resulting balance. */
     public CommandOutcome transfer(final MoneyCommand command)
     {
         return begin() ? treasury.move(command, BalanceReason.TRANSFER_OUT) : outcome;
     }
 
-    /**
-     * @param command first phase of a withdrawal: hold the amount.
-     * @return the outcome, with the balance after it.
-     */
+    /** First phase of a withdrawal: holds the amount. The outcome has the resulting balance. */
     public CommandOutcome holdWithdrawal(final MoneyCommand command)
     {
         return begin() ? treasury.move(command, BalanceReason.WITHDRAWAL_HOLD) : outcome;
     }
 
-    /**
-     * @param command second phase of a withdrawal: settle or release the held amount.
-     * @return the outcome, with the balance after it.
-     */
+    /** Second phase of a withdrawal: settles or releases the held amount. The outcome has the resulting balance. */
     public CommandOutcome completeWithdrawal(final WithdrawalCompletion command)
     {
         return begin() ? treasury.complete(command) : outcome;
     }
 
-    /**
-     * @param command adjustment of a balance by an administrator.
-     * @return the outcome, with the balance after it.
-     */
+    /** Applies an administrator's correction. The outcome has the resulting balance. */
     public CommandOutcome adjustBalance(final MoneyCommand command)
     {
         return begin() ? treasury.move(command, BalanceReason.ADJUSTMENT) : outcome;
     }
 
-    /**
-     * Look an order up. This emits no event.
-     *
-     * @param query order to find.
-     * @return the outcome, with the order.
-     */
+    /** Looks up an order and returns it in the outcome. Emits no event. */
     public CommandOutcome queryOrder(final OrderReference query)
     {
         return begin() ? orders.query(query) : outcome;
     }
 
     /**
-     * Look up the orders of one command. This emits no event.
+     * Looks up the orders of one command, which have consecutive ids. The outcome omits evicted orders. Emits no event.
      *
-     * @param accountId    owner.
-     * @param firstOrderId the other orders have the ids that follow.
-     * @param count        at most the orders of a list.
-     * @return the outcome, with the orders that are still remembered.
+     * @param count at most the number of orders in a list.
      */
     public CommandOutcome queryOrders(final long accountId, final long firstOrderId, final int count)
     {
@@ -503,9 +415,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * @param accountId  owner.
-     * @param transferId of a hold that was applied.
-     * @return WITHDRAWAL_HOLD while it is pending, then WITHDRAWAL_SETTLE or WITHDRAWAL_RELEASE.
+     * Returns the state of a withdrawal whose hold was applied: WITHDRAWAL_HOLD while it is pending, then
+     * WITHDRAWAL_SETTLE or WITHDRAWAL_RELEASE.
      */
     public BalanceReason withdrawalState(final long accountId, final RequestId transferId)
     {
@@ -513,10 +424,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * The verdict on a rejected order is forgotten. From now on a copy of that order is rejected as stale.
-     *
-     * @param accountId     any value.
-     * @param requestTimeNs of the order.
+     * Records that the verdict of a rejected order was evicted. From now on a resent copy of that order is rejected as
+     * stale. Ignores an unknown account.
      */
     public void forgetRejectedOrder(final long accountId, final long requestTimeNs)
     {
@@ -527,11 +436,7 @@ public final class ExchangeStateMachine
         }
     }
 
-    /**
-     * Compute the state hash and emit it as an event.
-     *
-     * @return the state hash, unsigned.
-     */
+    /** Computes the state hash, emits it as an event and returns it. The hash is unsigned. */
     public long takeStateHash()
     {
         final long stateHash = stateHash();
@@ -539,94 +444,80 @@ public final class ExchangeStateMachine
         return stateHash;
     }
 
-    /** @return hash of the state. This reads all of it and allocates. */
+    /** Computes the state hash. This reads the whole state and allocates. */
     public long stateHash()
     {
         visit(hasher.reset());
         return hasher.hash();
     }
 
-    /**
-     * Show the whole state, in the order that {@link StateVisitor} describes. This allocates.
-     *
-     * @param visitor that receives it.
-     */
+    /** Passes the whole state to a visitor, in the order that {@link StateVisitor} describes. This allocates. */
     public void visit(final StateVisitor visitor)
     {
         walk.show(visitor);
     }
 
-    /** @return accounts and balances. Callers outside of the core must only read them. */
+    /** Returns the accounts and balances. Callers outside the core must only read them. */
     public UBSCore balances()
     {
         return state.ubs;
     }
 
-    /** @return assets and instruments. */
     public ReferenceData referenceData()
     {
         return state.referenceData;
     }
 
-    /** For checks of invariants in tests. */
+    /** For invariant checks in tests. */
     ExchangeState state()
     {
         return state;
     }
 
-    /** @return prefetcher for the next commands. */
     public Lookahead lookahead()
     {
         return lookahead;
     }
 
-    /** @return bytes that the records of accounts, balances and orders take outside of the heap. */
+    /** Returns the off-heap bytes used by the records of accounts, balances and orders. */
     public long recordBytes()
     {
         return state.ubs.recordBytes() + state.memory.recordBytes() + state.orders.ended().recordBytes();
     }
 
-    /** @return number of open orders. */
     public int openOrderCount()
     {
         return state.orders.openCount();
     }
 
-    /** @return number of transfers that are remembered. */
+    /** Returns the number of money commands retained for deduplication. */
     public int transferCount()
     {
         return state.transfers.size();
     }
 
-    /** @return number of withdrawals that are held. */
     public int pendingWithdrawalCount()
     {
         return state.withdrawals.size();
     }
 
-    /** @return name of the event chain; 0 before genesis. */
+    /** Returns the id of the event chain; 0 before genesis. */
     public long chainId()
     {
         return state.chainId;
     }
 
-    /** @return id of the next order. */
     public long nextOrderId()
     {
         return state.nextOrderId;
     }
 
-    /** @return id of the next trade. */
     public long nextTradeId()
     {
         return state.nextTradeId;
     }
 
-    /**
-     * Begin to restore a snapshot. This state machine must be new.
-     *
-     * @return receiver of the snapshot's records.
-     */
+    /** Starts restoring a snapshot and returns the receiver of its records. This state machine must be new. */
     public StateRestore restore()
     {
         return new StateRestore(state, this);

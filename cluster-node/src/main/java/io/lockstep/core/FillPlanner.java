@@ -8,12 +8,13 @@ import io.lockstep.core.types.SelfTradePrevention;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Computes what an incoming order would trade, without trading. A MARKET order needs this for its hold, a FOK order to
- * learn whether it fills. The result must equal what {@link MatchingEngine} then trades, self-trade prevention
+ * Simulates the fills of an incoming order without trading. A MARKET order needs the result for its hold, a FOK order
+ * to learn whether it can fill. The result must equal the trades of {@link MatchingEngine}, self-trade prevention
  * included.
  * <p>
- * A rejected FOK or MARKET order pays no fee, so planning must stay cheap. The planner reads whole levels. It reads
- * single orders only where the owner has one, or where they are fewer than the owner's.
+ * A rejected FOK or MARKET order pays no fee, so planning must stay cheap. The planner reads the volumes of whole price
+ * levels. It reads single orders only at levels where the same account has an order, or while that is cheaper than
+ * scanning the account's orders.
  */
 final class FillPlanner
 {
@@ -21,7 +22,7 @@ final class FillPlanner
     private final Order order;
     private final LongHashSet ownPrices = new LongHashSet();
     private boolean areOwnPricesKnown;
-    /** Orders of the book that may still be read before it is cheaper to read those of the owner. */
+    /** Resting orders that may still be read before scanning the account's own orders becomes cheaper. */
     private int ordersLeft;
     private long lots;
     private long quoteAmount;
@@ -43,10 +44,7 @@ final class FillPlanner
         return quoteAmount;
     }
 
-    /**
-     * @param draft  incoming order.
-     * @param isOpen whether the order itself counts among its owner's open orders.
-     */
+    /** Simulates an incoming order. {@code isOpen} says whether it already counts among its account's open orders. */
     void plan(final OrderDraft draft, final boolean isOpen)
     {
         lots = 0;
@@ -57,7 +55,7 @@ final class FillPlanner
             state.ubs.accountAt(draft.accountIndex), draft.instrument.instrumentId(), isOpen ? 2 : 1));
         if (areOwnPricesKnown)
         {
-            // One by one: to clear a set takes as long as it was ever large.
+            // Remove the prices one by one: clear() takes time proportional to the set's peak capacity.
             visitOwnPrices(draft, false);
         }
     }
@@ -120,7 +118,9 @@ final class FillPlanner
         }
     }
 
-    /** Hidden parts of icebergs trade after all visible parts, so an own order may stop the taker before them. */
+    /**
+     * Hidden iceberg quantity trades after all displayed quantity, so self-trade prevention may stop the taker first.
+     */
     private boolean planByOrder(
         final int first, final int level, final long priceTicks, final OrderDraft draft, final long unit)
     {
@@ -130,7 +130,7 @@ final class FillPlanner
             order.at(maker);
             if (order.accountIndex() == draft.accountIndex)
             {
-                // An order whose amount buys no more lots here ends before it meets its owner's order.
+                // An order whose quote amount buys no lot at this price closes before self-trade prevention applies.
                 if (SelfTradePrevention.EXPIRE_MAKER != draft.selfTradePrevention ||
                     0 == wantedLots(Quantities.multiply(priceTicks, unit), draft))
                 {
@@ -149,7 +149,7 @@ final class FillPlanner
         return 0 == hiddenLots || take(priceTicks, hiddenLots, draft, unit);
     }
 
-    /** Adds a fill at one price. Returns false when the order wants or affords nothing more. */
+    /** Adds a fill at one price. Returns false when the order is complete or its quote amount is spent. */
     private boolean take(final long priceTicks, final long offeredLots, final OrderDraft draft, final long unit)
     {
         final long lotPrice = Quantities.multiply(priceTicks, unit);

@@ -9,8 +9,8 @@ import io.lockstep.core.types.RequestId;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Changes the status of an instrument. The end of PRE_OPEN starts an auction. Delisting cancels all orders. A return to
- * TRADING triggers the orders whose stop prices were reached meanwhile.
+ * Changes the status of an instrument. Leaving PRE_OPEN runs an auction, and delisting cancels all orders. A return to
+ * TRADING triggers the stop orders whose prices were reached in the meantime.
  */
 final class InstrumentDesk
 {
@@ -57,7 +57,7 @@ final class InstrumentDesk
         return outcome;
     }
 
-    /** An instrument in PRE_OPEN stays there. Orders do not trade in it, but they would in the auction at its end. */
+    /** An instrument in PRE_OPEN is left alone: nothing trades in that state, and leaving it would run the auction. */
     CommandOutcome haltTrading()
     {
         boolean isChange = false;

@@ -3,13 +3,13 @@ package io.lockstep.core;
 import io.lockstep.core.types.RequestId;
 
 /**
- * Names an order list that a command cancels. The client's id counts only when the list id is NULL_VALUE. The adapter
- * reuses the object.
+ * Identifies the order list to cancel: by list id, or by client list id when the list id is NULL_VALUE. Mutable and
+ * reused.
  */
 public final class ListReference
 {
     public long accountId;
-    /** Instrument of the list. Another instrument's list is not found. */
+    /** A list in a different instrument is not found. */
     public int instrumentId;
     /** List id, or NULL_VALUE. */
     public long listId;

@@ -9,14 +9,15 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Prefetches what the next commands will read, see {@link BookLookahead}. Call it before applying them.
+ * Prefetches the records that upcoming commands will read; see {@link BookLookahead}. Announce the commands and call
+ * {@link #read} before applying them.
  * <p>
- * It changes nothing, so announced commands may be wrong, never come, or differ between nodes. Single-threaded;
- * allocates nothing.
+ * Prefetching changes no state, so announced commands may be invalid, never arrive, or differ between nodes.
+ * Single-threaded; allocates nothing.
  */
 public final class Lookahead
 {
-    /** Most announced commands between two calls of {@link #read}. */
+    /** Maximum number of commands announced between two calls of {@link #read}. */
     public static final int MAX_COMMANDS = BookLookahead.MAX_COMMANDS;
 
     private final ExchangeState state;
@@ -25,13 +26,13 @@ public final class Lookahead
     private final BookLookahead books;
     private final Order order;
 
-    /** Of each new order: its owner, the hash of its id, and its instrument's assets. */
+    /** Per announced new order: its account index, its client order id hash and its instrument's assets. */
     private final int[] accounts = new int[MAX_COMMANDS];
     private final int[] idHashes = new int[MAX_COMMANDS];
     private final int[] baseAssetIds = new int[MAX_COMMANDS];
     private final int[] quoteAssetIds = new int[MAX_COMMANDS];
     private int newOrderCount;
-    /** Keeps the JIT compiler from removing the reads. */
+    /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
     Lookahead(final ExchangeState state)
@@ -43,17 +44,13 @@ public final class Lookahead
         order = state.memory.newView();
     }
 
-    /** @return whether prefetching is likely to save more than it costs. */
+    /** Whether the books are large enough for prefetching to save more than it costs. */
     public boolean isWorthwhile()
     {
         return registry.openCount() >= BookLookahead.LEAST_ORDERS;
     }
 
-    /**
-     * Announce a new order.
-     *
-     * @param command with account, instrument, side, price and the client's id. Other fields are not read.
-     */
+    /** Announces a new order. Reads only its account, instrument, side, price and client order id. */
     public void onNewOrder(final PlaceOrder command)
     {
         final Instrument instrument = state.referenceData.instrument(command.instrumentId);
@@ -66,7 +63,7 @@ public final class Lookahead
 
     private void addNewOrder(final PlaceOrder command, final Instrument instrument)
     {
-        // The account at index 0 stands in for an unknown one. It exists, because an instrument does.
+        // Account index 0 stands in for an unknown account. The revenue account has that index from genesis on.
         accounts[newOrderCount] = Math.max(0, ubs.peekAccount(command.accountId));
         idHashes[newOrderCount] = registry.idHash(command.accountId, command.clientOrderId);
         baseAssetIds[newOrderCount] = instrument.baseAssetId();
@@ -74,22 +71,13 @@ public final class Lookahead
         newOrderCount++;
     }
 
-    /**
-     * Announce that an order will be cancelled or amended.
-     *
-     * @param target the order.
-     */
+    /** Announces that an order will be cancelled or amended. */
     public void onChange(final OrderReference target)
     {
         books.onChange(orderId(target));
     }
 
-    /**
-     * Announce that an order will be moved.
-     *
-     * @param target the order.
-     * @param price  new price, as a mantissa.
-     */
+    /** Announces that an order will be moved to a new price, given as a mantissa. */
     public void onMove(final OrderReference target, final long price)
     {
         final Instrument instrument = state.referenceData.instrument(target.instrumentId);
@@ -100,9 +88,8 @@ public final class Lookahead
     }
 
     /**
-     * Announce that an order will be replaced.
-     *
-     * @param command with its target, and the replacement's account, price and client's id. Other fields are not read.
+     * Announces that an order will be replaced. Reads only the target, and the replacement's account, price and client
+     * order id.
      */
     public void onReplace(final ReplaceOrder command)
     {

@@ -2,9 +2,7 @@ package io.lockstep.core;
 
 import io.lockstep.core.types.Side;
 
-/**
- * A command to cancel an account's open orders. The adapter reuses the object.
- */
+/** A command to cancel an account's open orders. Mutable and reused. */
 public final class MassCancel
 {
     public long accountId;
@@ -12,6 +10,6 @@ public final class MassCancel
     public int instrumentId;
     /** Whether to cancel the orders of one side only. */
     public boolean hasSide;
-    /** That side, null for an unknown code. */
+    /** Side to cancel; null for an unknown enum code. */
     public Side side;
 }

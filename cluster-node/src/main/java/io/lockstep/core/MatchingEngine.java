@@ -18,12 +18,15 @@ import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * Matches orders that the {@link OrderDesk} has accepted, and ends them. Matching goes by price and time, at the
- * maker's price.
+ * Matches, triggers and closes the orders that {@link OrderDesk} has accepted. Matching follows price-time priority,
+ * and trades happen at the maker's price.
  */
 final class MatchingEngine
 {
-    /** Below this feature level the open quantity of an order by quote quantity overflows, and logs must replay. */
+    /**
+     * From this feature level on, the open quantity of an order by quote quantity saturates. Below it the value
+     * overflows, so that old logs replay unchanged.
+     */
     private static final int SATURATES_LEAVES = 5;
 
     private final ExchangeState state;
@@ -54,10 +57,9 @@ final class MatchingEngine
     }
 
     /**
-     * Trade an order. The rest of it stays in the book or ends.
+     * Matches an accepted order that is not in a book. The remainder rests or expires.
      *
-     * @param taker      order that was accepted and is in no book.
-     * @param limitTicks the worst price that it may trade at.
+     * @param limitTicks the worst price at which the order may trade.
      */
     void execute(final Order taker, final long limitTicks)
     {
@@ -100,7 +102,7 @@ final class MatchingEngine
             opposite.isEmpty() ? CloseReason.NO_LIQUIDITY : CloseReason.PRICE_BAND;
     }
 
-    /** Trades with the other side. Returns the reason why the order must end, or NONE. */
+    /** Matches against the opposite side. Returns the reason why the order must close, or NONE. */
     private CloseReason match(final Order taker, final long limitTicks, final BookSide opposite)
     {
         final Instrument instrument = taker.instrument();
@@ -138,8 +140,8 @@ final class MatchingEngine
         {
             return affordableLots(taker, lotPrice);
         }
-        // A new MARKET order holds exactly what the planner computed. A triggered one holds an earlier estimate, which
-        // limits what it buys.
+        // A new MARKET order holds exactly the planned cost. A triggered stop holds an earlier estimate, which caps the
+        // quantity that it can buy.
         return !taker.hasLimit() && taker.isTriggered() && Side.BUY == taker.side() ?
             Math.min(taker.leavesLots(), taker.heldAmount() / lotPrice) : taker.leavesLots();
     }
@@ -149,7 +151,7 @@ final class MatchingEngine
         return (taker.quoteQuantity() - taker.cumQuoteAmount()) / lotPrice;
     }
 
-    /** At a tiny price the rest of the amount affords more than a quantity can express, so the result saturates. */
+    /** Saturates, because at a tiny price the remaining quote amount buys more than a long quantity can express. */
     private long leavesByQuote(final Order taker, final long priceTicks, final Instrument instrument)
     {
         final long lots = affordableLots(taker, priceTicks * instrument.quotePerTickLot());
@@ -173,7 +175,7 @@ final class MatchingEngine
         }
     }
 
-    /** Applies the taker's self-trade prevention. Returns whether the taker ends. */
+    /** Applies the taker's self-trade prevention mode. Returns whether the taker must close. */
     private boolean endsBySelfTrade(final Order taker)
     {
         switch (taker.selfTradePrevention())
@@ -232,7 +234,7 @@ final class MatchingEngine
         return OrderRules.heldFor(order.instrument(), order.side(), lots, order.priceTicks());
     }
 
-    /** Reduces a resting order, which keeps its priority. */
+    /** Reduces a resting order, which keeps its time priority. */
     void amend(final Order order, final long lots)
     {
         final long releasedAmount = heldFor(order, lots);
@@ -250,12 +252,10 @@ final class MatchingEngine
     }
 
     /**
-     * Trade two resting orders with each other at the price of an auction. Filled orders leave the book.
+     * Trades two resting orders with each other at the auction price. Filled orders leave the book.
      *
-     * @param bid        resting order.
-     * @param ask        resting order.
-     * @param lots       from 1 to the smaller open quantity.
-     * @param priceTicks at or better than the price of either.
+     * @param lots from 1 to the smaller open quantity.
+     * @param priceTicks within the limits of both orders.
      */
     void cross(final Order bid, final Order ask, final long lots, final long priceTicks)
     {
@@ -285,14 +285,14 @@ final class MatchingEngine
         }
     }
 
-    /** Adds an order to its book, behind all others at its price. */
+    /** Adds an order to its book, at the back of its price level. */
     void rest(final Order order)
     {
         books.add(order);
         list(order);
     }
 
-    /** Adds an order to those that wait for their stop prices, or that follow the price. */
+    /** Adds an untriggered stop order. A trailing stop without a stop price starts trailing at once. */
     void addWaiting(final Order order)
     {
         final WaitingOrders waiting = books.waiting(order.instrumentId());
@@ -322,13 +322,13 @@ final class MatchingEngine
         }
     }
 
-    /** Whether other orders of its list are open. Such an order can be cancelled, but not changed. */
+    /** Whether other orders of this order's list are open. Such an order can be cancelled, but not changed. */
     boolean isLinked(final Order order)
     {
         return order.isInList() && state.lists.openCount(state.lists.listOf(order.orderId())) > 1;
     }
 
-    /** Removes an order from its book or from the waiting orders. The order stays open. */
+    /** Removes an order from the order book or the stop order book, without closing it. */
     void takeOut(final Order order)
     {
         if (order.isWaiting())
@@ -341,14 +341,14 @@ final class MatchingEngine
         }
     }
 
-    /** Ends a resting or waiting order. */
+    /** Closes a resting order or an untriggered stop. */
     void cancel(final Order order, final OrderStatus status, final CloseReason reason)
     {
         takeOut(order);
         end(order, status, reason);
     }
 
-    /** Ends an order that is in no book. What is left of its hold becomes available. */
+    /** Closes an order that is not in a book, and releases the rest of its hold. */
     void end(final Order order, final OrderStatus status, final CloseReason reason)
     {
         final long releasedAmount = order.heldAmount();
@@ -374,7 +374,7 @@ final class MatchingEngine
         }
     }
 
-    /** Ends a filled order. It needs no event, because the event of the trade says it. */
+    /** Closes a filled order. No event is needed, because the trade event implies the close. */
     private void forgetFilled(final Order order)
     {
         Invariants.require(0 == order.heldAmount(), "a filled order holds nothing");
@@ -382,7 +382,7 @@ final class MatchingEngine
         state.orders.discard(order);
     }
 
-    /** Moves an order to the ended ones. Its record stays until the caller discards it. */
+    /** Records an order as closed. Its record stays valid until the caller discards it. */
     void remember(final Order order, final OrderStatus status, final CloseReason reason)
     {
         if (order.isGoodTillDate())
@@ -397,8 +397,8 @@ final class MatchingEngine
     }
 
     /**
-     * Trigger the orders whose stop prices the last price has reached. Each order trades completely before the next one
-     * is chosen, because its trades change the last price.
+     * Triggers the stop orders that the last trade price has reached. Each order finishes matching before the next is
+     * chosen, because its trades move the last price.
      */
     void triggerReached(final Instrument instrument)
     {
@@ -412,7 +412,7 @@ final class MatchingEngine
         }
     }
 
-    /** An order that follows the price does so from its stop price on. All others are triggered there. */
+    /** Activates a pending order, starts a trailing stop at its stop price, or triggers any other stop. */
     private void reach(final Order order, final Instrument instrument)
     {
         if (order.isPending())

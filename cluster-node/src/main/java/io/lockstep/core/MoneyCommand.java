@@ -2,9 +2,7 @@ package io.lockstep.core;
 
 import io.lockstep.core.types.RequestId;
 
-/**
- * A deposit, a withdrawal, the hold of a withdrawal, a transfer or an adjustment. The adapter reuses the object.
- */
+/** A deposit, a withdrawal, the hold of a withdrawal, a transfer or an adjustment. Mutable and reused. */
 public final class MoneyCommand
 {
     /** Owner of the balance; the payer of a transfer. */
@@ -20,6 +18,9 @@ public final class MoneyCommand
     public final RequestId transferId = new RequestId();
     /** An administrator's reason for an adjustment. */
     public final RequestId note = new RequestId();
-    /** Whether it may be a copy of a rejected command whose verdict was evicted. It is then stale, unless applied. */
+    /**
+     * Whether this may be a resend of a rejected command whose verdict was evicted. If so it is rejected as stale,
+     * unless its transfer id shows that it was applied.
+     */
     public boolean mayBeForgottenCopy;
 }

@@ -1,8 +1,6 @@
 package io.lockstep.core;
 
-/**
- * A command to change an open order's price. The adapter reuses the object.
- */
+/** A command to change an open order's price. Mutable and reused. */
 public final class MoveOrder
 {
     public final OrderReference target = new OrderReference();

@@ -7,9 +7,7 @@ import io.lockstep.core.types.TimeInForce;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Checks which fields each order type allows. The table is in docs/trading/orders.md.
- */
+/** Validates the combination of fields that each order type allows. The table is in docs/trading/orders.md. */
 final class OrderCombinations
 {
     private OrderCombinations()
@@ -81,10 +79,7 @@ final class OrderCombinations
             (TimeInForce.GTC == order.timeInForce || TimeInForce.IOC == order.timeInForce);
     }
 
-    /**
-     * @param command that {@link #isAllowed} accepts.
-     * @return whether it may also replace another order.
-     */
+    /** Whether an order that {@link #isAllowed} accepts may also replace another order. */
     static boolean isAllowedAsReplacement(final PlaceOrder command)
     {
         return TimeInForce.GTD != command.timeInForce && NULL_VALUE == command.displayQuantity;

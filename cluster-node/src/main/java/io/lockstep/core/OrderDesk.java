@@ -19,9 +19,9 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Checks and applies the commands that place, replace, move, amend, cancel and look up orders. The checks follow the
- * order of docs/api/rejects.md, and the first broken rule is the answer. An accepted order goes to the
- * {@link MatchingEngine}.
+ * Validates and applies the commands that place, replace, move, amend, cancel and query orders. Checks run in the order
+ * of docs/api/rejects.md, and the first failure is the reject code. An accepted order goes to the {@link
+ * MatchingEngine}.
  */
 final class OrderDesk
 {
@@ -96,7 +96,7 @@ final class OrderDesk
         return outcome;
     }
 
-    /** The checks that come before the look-up of the client order id. */
+    /** Runs the checks that precede the look-up of the client order id. */
     RejectCode checkRequest(final PlaceOrder command, final OrderDraft draft)
     {
         if (!command.clientOrderId.isValid())
@@ -113,29 +113,29 @@ final class OrderDesk
             RejectCode.UNKNOWN_ACCOUNT : RejectCode.NONE;
     }
 
-    /** The owner's order that already has this client order id, or null. */
+    /** Returns the account's order that already has this client order id, or null. */
     Order findKnown(final PlaceOrder command, final OrderDraft draft)
     {
         final Order known = state.orders.find(ubs.accountAt(draft.accountIndex), command.clientOrderId);
         return null != known && command.isIdFreedByClose && known.isEnded() ? null : known;
     }
 
-    /** Whether a command repeats the one that placed a known order. Under Binance's rule none does. */
+    /** Whether a command is a resend of the one that placed a known order. Never so under Binance's id reuse rule. */
     static boolean isRepeat(final Order known, final PlaceOrder command, final OrderDraft draft)
     {
         return known.fingerprint() == draft.fingerprint && !command.isIdFreedByClose;
     }
 
     /**
-     * Whether the owner has cancelled the order that has this id, before the command was made. An order that was filled
-     * or expired keeps its id: the command may be a repeat of a client that had no answer.
+     * Whether a known order's client order id can be reused: its owner cancelled it, and the command is newer than the
+     * order. A filled or expired order keeps its id, because the command may be a resend after a lost reply.
      */
     static boolean isIdFree(final Order known, final PlaceOrder command)
     {
         return known.closeReason().isCancelByOwner() && command.requestTimeNs > known.requestTimeNs();
     }
 
-    /** Answers a repeated command with its order. A different command with the same id is refused. */
+    /** Answers a resent command with the existing order. Rejects a different command that uses the same id. */
     private CommandOutcome answerAgain(final Order known, final long targetOrderId, final PlaceOrder command)
     {
         if (!isRepeat(known, command, draft))
@@ -150,11 +150,11 @@ final class OrderDesk
         return checkOwner(command, draft, 1);
     }
 
-    /** Checks an order that comes with others, {@code orderCount} in all. */
+    /** Checks the account of an order that is one of {@code orderCount} orders placed together. */
     RejectCode checkOwner(final PlaceOrder command, final OrderDraft draft, final int orderCount)
     {
         final Account account = ubs.accountAt(draft.accountIndex);
-        // An order that is not newer than a forgotten one may be a repeat of it.
+        // An order that is not newer than an evicted order may be a resend of it, which can no longer be detected.
         if (command.requestTimeNs <= account.forgottenRequestTimeNs() || isAhead(command.requestTimeNs))
         {
             return RejectCode.STALE_REQUEST;
@@ -170,7 +170,7 @@ final class OrderDesk
         return state.orderRates.isOn() ? checkRate(account, orderCount) : RejectCode.NONE;
     }
 
-    /** The answer to an order too many tells the limit. */
+    /** Checks the order rate limits. A reject reports the exceeded limit in the outcome. */
     private RejectCode checkRate(final Account account, final int count)
     {
         final RejectCode code = state.orderRates.check(account, state.nowNs, count);
@@ -187,7 +187,7 @@ final class OrderDesk
         return requestTimeNs > state.nowNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS;
     }
 
-    /** Creates the record of an order that was checked. */
+    /** Creates the record of a validated order. */
     void create(final PlaceOrder command, final OrderDraft draft, final Order view)
     {
         draft.orderId = state.nextOrderId++;
@@ -202,7 +202,7 @@ final class OrderDesk
         }
     }
 
-    /** Trades the new order or lets it wait for its stop price. Orders that its trades trigger follow. */
+    /** Matches the new order, or parks it until its stop price. Stops that its trades trigger are matched next. */
     private void execute()
     {
         if (order.isWaiting())
@@ -219,7 +219,7 @@ final class OrderDesk
         }
     }
 
-    /** Trades an order that is in no book. During PRE_OPEN it only rests. */
+    /** Matches an order that is not in a book. During PRE_OPEN the order rests without matching. */
     private void arrive(final Order arriving, final Instrument instrument, final long limitTicks)
     {
         if (InstrumentStatus.PRE_OPEN == instrument.status())
@@ -238,7 +238,7 @@ final class OrderDesk
     {
         final PlaceOrder replacement = command.replacement;
         final boolean hasTarget = findOpen(command.target);
-        // Without a target the command ends at the look-up of its id, so any side will do.
+        // Without an open target the command never reaches matching, so the side is irrelevant.
         replacement.side = hasTarget ? target.side() : Side.BUY;
         RejectCode code = checkRequest(replacement, draft);
         if (RejectCode.NONE != code)
@@ -288,7 +288,7 @@ final class OrderDesk
         return OrderType.LIMIT == orderType || OrderType.LIMIT_MAKER == orderType;
     }
 
-    /** Changes an order's price. The order keeps its id and queues behind all others at the new price. */
+    /** Changes an order's price. The order keeps its id and loses its time priority. */
     CommandOutcome move(final MoveOrder command)
     {
         if (!findOpen(command.target))
@@ -371,7 +371,7 @@ final class OrderDesk
             RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
     }
 
-    /** Reduces an order, which keeps its priority. It may get another client order id. */
+    /** Reduces an order, which keeps its time priority and may get a new client order id. */
     CommandOutcome amend(final AmendOrder command)
     {
         if (!findOpen(command.target))
@@ -404,7 +404,7 @@ final class OrderDesk
         return outcome;
     }
 
-    /** Whether the command was applied before, so that the order it names by its old id has the new one. */
+    /** Detects a resend of an applied rename: the command names the old id, and the order already has the new one. */
     private boolean isRenamed(final AmendOrder command)
     {
         if (command.newClientOrderId.isEmpty() || NULL_VALUE != command.target.orderId)
@@ -436,7 +436,7 @@ final class OrderDesk
 
     private void rename(final RequestId newId)
     {
-        // Nobody finds the order by its old id, so a late copy of the command that placed it must be refused as stale.
+        // The old id no longer finds the order, so a late resend of the original placement must be rejected as stale.
         target.owner().onOrderForgotten(target.requestTimeNs());
         oldId.set(target.clientOrderId());
         state.orders.rename(target, newId);
@@ -485,7 +485,7 @@ final class OrderDesk
         return RejectCode.NONE == code ? outcome : outcome.reject(code);
     }
 
-    /** Puts the remembered ones of consecutive orders into the outcome. */
+    /** Adds orders with consecutive ids to the outcome, skipping evicted ones. */
     CommandOutcome query(final long accountId, final long firstOrderId, final int count)
     {
         final int accountIndex = ubs.accountIndex(accountId);
@@ -514,14 +514,14 @@ final class OrderDesk
         return null == account ? Order.NONE : state.orders.open(account, named.clientOrderId);
     }
 
-    /** The reason why {@link #findOpen} found nothing. An ended order is put into the outcome. */
+    /** Explains why {@link #findOpen} found nothing. A closed order is added to the outcome. */
     private RejectCode whyNotOpen(final OrderReference named)
     {
         final RejectCode code = find(named);
         return RejectCode.NONE == code ? RejectCode.ORDER_ALREADY_CLOSED : code;
     }
 
-    /** Puts an open or ended order into the outcome. Returns NONE, or the reason why there is none. */
+    /** Adds an open or closed order to the outcome. Returns NONE, or the reason why none was found. */
     RejectCode find(final OrderReference named)
     {
         final boolean isById = NULL_VALUE != named.orderId;

@@ -4,9 +4,7 @@ import io.lockstep.core.types.Hashing64;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Hashes the business fields of a command that places an order. A repeated command has the same hash.
- */
+/** Hashes the business fields of an order command, to distinguish a resend from a different order with the same id. */
 final class OrderFingerprint
 {
     private OrderFingerprint()
@@ -19,7 +17,7 @@ final class OrderFingerprint
         return NULL_VALUE != target.orderId ? target.orderId : target.clientOrderId.hash(target.accountId);
     }
 
-    /** Hash one order of a list. The hash depends on the whole list, so any of its orders recognises a repeat. */
+    /** Hashes one order of a list. The hash covers the whole list, so any of its orders detects a resend. */
     static long of(final PlaceOrderList command, final int number)
     {
         long hash = Hashing64.mix(command.contingencyType.code(), command.clientListId.hash(command.accountId));
@@ -38,8 +36,8 @@ final class OrderFingerprint
     }
 
     /**
-     * Hash a command. The target key is NULL_VALUE for an order that replaces none. A replacement takes its side from
-     * the target, so its own side is left out.
+     * Hashes an order. The target key is NULL_VALUE unless the order replaces another. A replacement takes its side
+     * from the target, so its own side is left out.
      */
     static long of(final PlaceOrder command, final long targetKey)
     {

@@ -19,14 +19,14 @@ import java.util.Arrays;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Checks and applies the commands that place and cancel order lists. The checks follow docs/api/rejects.md.
+ * Validates and applies the commands that place and cancel order lists, in the order of docs/api/rejects.md.
  * <p>
- * Two orders of which one cancels the other share one hold, which is that of the more expensive one. The first holds
- * all that it needs by itself. The second holds only what it needs beyond that. Pending orders hold nothing.
+ * Only one order of an OCO pair can fill, so the pair shares the hold of the more expensive order: the first order
+ * holds its full amount, and the second only the excess. Pending orders hold nothing.
  */
 final class OrderListDesk
 {
-    /** Feature level from which on a list must have room for all of its orders under the limits on order rates. */
+    /** From this feature level on, all orders of a list must fit under the order rate limits. */
     private static final int COUNTS_ALL_ORDERS = 3;
 
     private final ExchangeState state;
@@ -107,7 +107,7 @@ final class OrderListDesk
         return RejectCode.NONE;
     }
 
-    /** An id must not belong to another order, to an open list, or to two orders of this one. */
+    /** Rejects a client id that belongs to another order, to an open list, or to two orders of this list. */
     private RejectCode checkIds(final PlaceOrderList command)
     {
         final int count = command.contingencyType.orderCount();
@@ -143,7 +143,7 @@ final class OrderListDesk
         return false;
     }
 
-    /** Whether the command is a repeated one. Its orders are then in the outcome, as far as they are remembered. */
+    /** Whether the command is a resend. If so, its orders that are not yet evicted are added to the outcome. */
     private boolean isKnown(final PlaceOrderList command)
     {
         for (int i = 0; i < command.contingencyType.orderCount(); i++)
@@ -202,7 +202,7 @@ final class OrderListDesk
 
     private RejectCode checkOwner(final PlaceOrderList command, final int count)
     {
-        // The release before let a list exceed a limit on order rates, and its logs must replay.
+        // Lower feature levels let a list exceed an order rate limit, and their logs must replay unchanged.
         final int counted = state.featureLevel >= COUNTS_ALL_ORDERS ? count : 1;
         for (int i = 0; i < count; i++)
         {
@@ -223,7 +223,7 @@ final class OrderListDesk
             trailingRules.check(command.orders[number], command.trailingBps[number], draft);
     }
 
-    /** The working order's price is the best guess of what the price will be when it is filled. */
+    /** Checks a pending order. The working order's price is the best estimate of the market price at activation. */
     private RejectCode checkLater(final PlaceOrderList command, final int number)
     {
         final OrderDraft draft = drafts[number];
@@ -238,7 +238,7 @@ final class OrderListDesk
         return OrderType.LIMIT == order.orderType || OrderType.LIMIT_MAKER == order.orderType;
     }
 
-    /** The first order takes a profit, the second stops a loss. */
+    /** Whether two orders form a valid OCO pair: the first takes a profit, the second stops a loss. */
     private static boolean isPair(final PlaceOrder first, final PlaceOrder second)
     {
         return first.side == second.side && first.quantity == second.quantity && NULL_VALUE != first.quantity &&
@@ -253,7 +253,7 @@ final class OrderListDesk
         return Side.SELL == first.side ? profitTicks > second.stopTicks : profitTicks < second.stopTicks;
     }
 
-    /** The second order of a pair holds only what it needs beyond the first. A single order holds all that it needs. */
+    /** Reduces the hold of a pair's second order to its excess over the first. A single order keeps its full hold. */
     static void shareHold(final OrderDraft[] drafts, final int count)
     {
         if (2 == count)
@@ -319,7 +319,7 @@ final class OrderListDesk
         order.joinList();
     }
 
-    /** The working order trades only when the pending ones are there, because that may make them due. */
+    /** Creates the pending orders before matching the working order, because an immediate fill activates them. */
     private void acceptWorking(final PlaceOrderList command, final boolean isUnfillable)
     {
         final OrderDraft working = drafts[0];
@@ -389,7 +389,7 @@ final class OrderListDesk
         return state.orders.open(orderId);
     }
 
-    /** A list that has ended is known by its first order, as long as that is remembered. */
+    /** A closed list is recognised by its first order, until that order is evicted. */
     private RejectCode whyNotOpen(final ListReference command)
     {
         firstOrder.accountId = command.accountId;

@@ -4,14 +4,13 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.Account;
 
 /**
- * Limits on the new orders of one account within ten seconds and within a day. Both are fixed spans of cluster time, a
- * day in UTC. Orders are counted from the first limit on, so a log without limits replays as it always did.
+ * Limits an account's new orders per ten seconds and per UTC day, in fixed windows of cluster time. Counting starts
+ * when the first limit is set, so a log without limits replays unchanged.
  */
 final class OrderRates
 {
-    /** No limit. */
     static final int UNLIMITED = 0;
-    /** In place of an account's own limit: it has the limit of all accounts. */
+    /** Sentinel: the account uses the exchange-wide limit. */
     static final int AS_ALL = Account.LIMIT_OF_ALL;
     static final int TEN_SECONDS = 0;
     static final int DAY = 1;
@@ -27,7 +26,7 @@ final class OrderRates
         return isOn;
     }
 
-    /** Sets the limits of all accounts that have none of their own. */
+    /** Sets the exchange-wide limits, which apply to accounts without their own. */
     void set(final int perTenSeconds, final int perDay)
     {
         isOn = true;
@@ -48,14 +47,14 @@ final class OrderRates
         return limits[span];
     }
 
-    /** The limit that holds for an account. */
+    /** Returns the account's own limit, or else the exchange-wide limit. */
     int limit(final Account account, final int span)
     {
         final int own = account.orderLimit(span);
         return AS_ALL == own ? limits[span] : own;
     }
 
-    /** Why an account may not place so many orders; NONE when it may. */
+    /** Returns the reject code if this many more orders would exceed a limit, else NONE. */
     RejectCode check(final Account account, final long nowNs, final int orders)
     {
         return isExceeded(account, TEN_SECONDS, nowNs, orders) ? RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS :
@@ -68,7 +67,7 @@ final class OrderRates
         return UNLIMITED != limit && count(account, span, nowNs) > limit - orders;
     }
 
-    /** Orders that an account has placed in the span that is now. */
+    /** Returns the number of orders that the account has placed in the current window. */
     int count(final Account account, final int span, final long nowNs)
     {
         return account.orderCount(span, spanNumber(span, nowNs));
@@ -79,7 +78,7 @@ final class OrderRates
         restore(account, nowNs, next(count(account, TEN_SECONDS, nowNs)), next(count(account, DAY, nowNs)));
     }
 
-    /** At 25,000 orders a second a day has more than an int holds. */
+    /** Saturates, because 25,000 orders per second overflow an int within a day. */
     private static int next(final int count)
     {
         return Integer.MAX_VALUE == count ? count : count + 1;

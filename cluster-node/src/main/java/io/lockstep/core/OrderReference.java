@@ -3,13 +3,13 @@ package io.lockstep.core;
 import io.lockstep.core.types.RequestId;
 
 /**
- * Names an order that a command cancels, changes or asks for. The client's id counts only when the order id is
- * NULL_VALUE. The adapter reuses the object.
+ * Identifies the order to cancel, change or query: by order id, or by client order id when the order id is NULL_VALUE.
+ * Mutable and reused.
  */
 public final class OrderReference
 {
     public long accountId;
-    /** Instrument of the order. Another instrument's order is not found. */
+    /** An order in a different instrument is not found. */
     public int instrumentId;
     /** Order id, or NULL_VALUE. */
     public long orderId;

@@ -16,8 +16,8 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Checks an order against the rules of its instrument and the owner's balance, in the order of
- * docs/api/rejects.md. The first broken rule is the answer. The checks also convert the order to ticks and lots.
+ * Validates an order against its instrument's rules and the account's balance, in the order of
+ * docs/api/rejects.md. The first failure is the reject code. Validation also converts the order to ticks and lots.
  */
 final class OrderRules
 {
@@ -33,17 +33,19 @@ final class OrderRules
         planner = new FillPlanner(state);
     }
 
-    /** Whether the last checked order must fill completely and cannot. Such an order is accepted and then expires. */
+    /** Whether the last validated order is all-or-nothing and cannot fill. Such an order is accepted, then expires. */
     boolean isUnfillable()
     {
         return isUnfillable;
     }
 
     /**
-     * @param command  whose enum fields are not null.
-     * @param draft    with owner, instrument and codes. The method sets prices, quantities and the hold.
+     * Validates an order that is placed now.
+     *
+     * @param command its enum fields must not be null.
+     * @param draft has the account, instrument and enums; this method sets prices, quantities and the hold.
      * @param replaced order whose hold the new one may use, or null.
-     * @return NONE, or the first broken rule.
+     * @return NONE, or the first failure.
      */
     RejectCode check(final PlaceOrder command, final OrderDraft draft, final Order replaced)
     {
@@ -92,7 +94,7 @@ final class OrderRules
         return spendable < draft.holdAmount ? RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
     }
 
-    /** Check what holds at any time, of an order that is placed later. The draft has its prices and quantities. */
+    /** Runs the checks of a pending order that do not depend on the market. Sets the draft's prices and quantities. */
     RejectCode checkLater(final PlaceOrder command, final OrderDraft draft)
     {
         if (!OrderCombinations.isAllowed(command))
@@ -102,7 +104,7 @@ final class OrderRules
         RejectCode code = checkPrices(command, draft);
         if (RejectCode.PRICE_OUTSIDE_BAND == code)
         {
-            // By then the band has moved.
+            // The price band is checked at activation, because it moves until then.
             draft.priceTicks = command.price / draft.instrument.tickSize();
             code = RejectCode.NONE;
         }
@@ -117,8 +119,8 @@ final class OrderRules
     }
 
     /**
-     * Check what depends on the moment, of an order that {@link #checkLater} has accepted. A stop price may be reached
-     * already. The method sets the hold.
+     * Runs the market-dependent checks when a pending order is activated, after {@link #checkLater} accepted it. Sets
+     * the draft's hold. A stop price that is already reached is allowed.
      */
     RejectCode checkNow(final OrderDraft draft)
     {
@@ -187,13 +189,13 @@ final class OrderRules
         return RejectCode.NONE;
     }
 
-    /** The worst price within the price band. It is the limit of an order without a limit price. */
+    /** Returns the worst price within the price band, which serves as the limit of a market order. */
     static long edgeTicks(final Instrument instrument, final Side side)
     {
         return Side.BUY == side ? instrument.highestBandTicks() : instrument.lowestBandTicks();
     }
 
-    /** Checks the price of an order that can trade now. Orders with a stop price may be outside of the band. */
+    /** Checks the price of an order that can trade now. Unlike a stop order, it must be inside the price band. */
     static RejectCode checkLimitPrice(final long price, final long priceTicks, final Instrument instrument)
     {
         // The band never exceeds the instrument's price limits, so one comparison covers both.
@@ -287,13 +289,15 @@ final class OrderRules
         return withMargin(notional);
     }
 
-    /** The price may move before an order triggers, so it holds 5 % more. It never buys for more than its hold. */
+    /**
+     * Adds 5 % to the hold of a stop market buy, because the price may move. The order never spends beyond its hold.
+     */
     private static long withMargin(final long notional)
     {
         return notional + notional / 20 + (0 == notional % 20 ? 0 : 1);
     }
 
-    /** What a waiting order by quantity holds when it shares nothing with others. It was checked when it was placed. */
+    /** Returns the unshared hold of an untriggered stop by quantity. Placement has ruled out an overflow. */
     static long fullHold(final Order order)
     {
         final Instrument instrument = order.instrument();
@@ -302,9 +306,7 @@ final class OrderRules
             withMargin(heldFor(instrument, Side.BUY, order.leavesLots(), order.stopPriceTicks()));
     }
 
-    /**
-     * Check a notional value against the instrument's limits. It may be OVERFLOW.
-     */
+    /** Checks a notional value, which may be OVERFLOW, against the instrument's limits. */
     static RejectCode checkNotional(final long notional, final InstrumentDefinition definition)
     {
         if (notional < 0)
@@ -350,7 +352,7 @@ final class OrderRules
             Quantities.multiply(draft.stopTicks, draft.quantityLots, unit);
     }
 
-    /** A LIMIT_MAKER order must not cross the book. The last price must not have reached a stop price already. */
+    /** Checks against the current market: a LIMIT_MAKER order must not cross, and a stop must not trigger at once. */
     private RejectCode checkMoment(final OrderDraft draft)
     {
         if (OrderType.LIMIT_MAKER == draft.orderType)
@@ -368,7 +370,7 @@ final class OrderRules
         return isReached ? RejectCode.STOP_WOULD_TRIGGER : RejectCode.NONE;
     }
 
-    /** The hold for a part of an order with a limit price. It cannot overflow, because the whole order was checked. */
+    /** Returns the hold for part of a limit order. It cannot overflow, because the whole order was validated. */
     static long heldFor(final Instrument instrument, final Side side, final long lots, final long priceTicks)
     {
         return Side.BUY == side ? lots * priceTicks * instrument.quotePerTickLot() : lots * instrument.basePerLot();

@@ -13,9 +13,7 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.UBSCore;
 
-/**
- * Ends many orders at once: those of an account, those of a delisted instrument, and those that have expired.
- */
+/** Closes orders in bulk: for a mass cancel, a dead man's switch, a delisting, or GTD expiry. */
 final class OrderSweep
 {
     private static final int ALL_INSTRUMENTS = 0;
@@ -75,13 +73,10 @@ final class OrderSweep
     }
 
     /**
-     * Cancel open orders of an account, in the order of their ids.
+     * Cancels an account's open orders in order id sequence, and returns their number.
      *
-     * @param accountIndex owner.
-     * @param instrumentId instrument, or 0 for all.
-     * @param side         side, or null for both.
-     * @param reason       why.
-     * @return number of orders cancelled.
+     * @param instrumentId 0 for all instruments.
+     * @param side null for both sides.
      */
     int cancelAll(final int accountIndex, final int instrumentId, final Side side, final CloseReason reason)
     {
@@ -101,7 +96,7 @@ final class OrderSweep
         return openBefore - state.orders.openCount();
     }
 
-    /** The owner's next order that does not end with the current one. */
+    /** Returns the account's next order outside the current order's list, because a cancel closes the whole list. */
     private int nextBeyondList()
     {
         final int list = state.lists.listOf(order.orderId());
@@ -114,9 +109,7 @@ final class OrderSweep
         return next;
     }
 
-    /**
-     * Cancel all open orders of a delisted instrument: bids, then asks, then the orders that wait for a stop price.
-     */
+    /** Cancels all open orders of a delisted instrument: bids, then asks, then untriggered stops. */
     int cancelAll(final int instrumentId)
     {
         final WaitingOrders waiting = state.books.waiting(instrumentId);
@@ -180,7 +173,7 @@ final class OrderSweep
             RejectCode.BUSY : RejectCode.NONE;
     }
 
-    /** Cancels the orders of every account whose countdown has ended. */
+    /** Fires every dead man's switch whose deadline has passed. */
     void endCountdowns()
     {
         while (state.countdowns.isDue(state.nowNs))
@@ -193,7 +186,7 @@ final class OrderSweep
         }
     }
 
-    /** Ends every order whose expiry time has come, sorted by that time, then by order id. */
+    /** Expires all due GTD orders, by expiry time, then by order id. */
     void expireDue()
     {
         for (int due = firstDue(); Order.NONE != due; due = firstDue())

@@ -13,8 +13,8 @@ import io.lockstep.core.ubs.UBSCore;
 import java.util.Arrays;
 
 /**
- * Places the pending orders of a list whose working order was filled. They hold nothing before that. What does not
- * depend on the moment was checked when the list came.
+ * Activates the pending orders of an OTO or OTOCO list once its working order has filled. Only now are their funds held
+ * and their market-dependent checks run; all other checks ran when the list was placed.
  */
 final class PendingOrders
 {
@@ -38,7 +38,9 @@ final class PendingOrders
         Arrays.setAll(drafts, i -> new OrderDraft());
     }
 
-    /** Places all pending orders of a list, or ends them. {@code first} is the first of them. */
+    /**
+     * Activates all pending orders of the list that {@code first} belongs to, or expires them all if one fails a check.
+     */
     void place(final Order first)
     {
         final OrderLists lists = state.lists;

@@ -7,8 +7,8 @@ import io.lockstep.core.types.RequestId;
 import java.util.Arrays;
 
 /**
- * Withdrawals whose amount is held until they are settled or released. They never expire. A list has them from the
- * oldest to the newest.
+ * Two-phase withdrawals whose amount is held until they are settled or released. They never expire. A linked list
+ * orders them from oldest to newest.
  */
 final class PendingWithdrawals
 {
@@ -50,7 +50,7 @@ final class PendingWithdrawals
         return size < maxSize;
     }
 
-    /** Record of the account's withdrawal with this id, or NONE. */
+    /** Returns the record of the account's withdrawal with this id, or NONE. */
     int find(final long accountId, final RequestId transferId)
     {
         final long hash = transferId.hash(accountId);

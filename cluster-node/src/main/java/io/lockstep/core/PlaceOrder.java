@@ -7,8 +7,8 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 
 /**
- * A command to place an order, before any check. Prices, quantities and amounts are mantissas, or NULL_VALUE when not
- * given. An enum is null for an unknown code. The adapter reuses the object.
+ * An unvalidated command to place an order. Prices, quantities and amounts are mantissas, or NULL_VALUE when absent. An
+ * enum field is null for an unknown code. Mutable and reused.
  */
 public final class PlaceOrder
 {
@@ -25,15 +25,15 @@ public final class PlaceOrder
     /** Quote amount to spend or receive, in minor units. */
     public long quoteQuantity;
     public long stopPrice;
-    /** Most that an iceberg shows at a time. */
+    /** Displayed quantity of an iceberg order. */
     public long displayQuantity;
     /** Cluster time when a GTD order expires. */
     public long expireTimeNs;
     /** Time of the request by the client's clock. */
     public long requestTimeNs;
     public final RequestId clientOrderId = new RequestId();
-    /** Whether the client order id may be that of an order which its owner has cancelled. */
+    /** Whether the client order id of an order that its owner cancelled may be reused. */
     public boolean mayReuseId;
-    /** Binance's rule: the id of a closed order is free, and that of an open order is rejected. */
+    /** Selects Binance's rule: a closed order's client id can be reused, and an open order's is always rejected. */
     public boolean isIdFreedByClose;
 }

@@ -4,19 +4,18 @@ import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.RequestId;
 
 /**
- * A command to place an order list, before any check. The orders must have the account, the instrument, the request
- * time and the self-trade prevention in common. The adapter reuses the object.
+ * An unvalidated command to place an order list. Its orders must share the account, instrument, request time and
+ * self-trade prevention mode. Mutable and reused.
  */
 public final class PlaceOrderList
 {
     public long accountId;
     public int instrumentId;
-    /** It is null for an unknown code. */
+    /** Null for an unknown enum code. */
     public ContingencyType contingencyType;
-    /** The client's id of the list. */
     public final RequestId clientListId = new RequestId();
-    /** The type says how many of them count. */
+    /** Only the first {@link ContingencyType#orderCount} entries are used. */
     public final PlaceOrder[] orders = {new PlaceOrder(), new PlaceOrder(), new PlaceOrder()};
-    /** Of each order the basis points at which it follows the price, 0 for none. */
+    /** Trailing distance of each order in basis points; 0 for an order that does not trail. */
     public final int[] trailingBps = new int[orders.length];
 }

@@ -1,12 +1,10 @@
 package io.lockstep.core;
 
-/**
- * A command to place an order that follows the price. The adapter reuses the object.
- */
+/** A command to place a trailing stop. Mutable and reused. */
 public final class PlaceTrailingStop
 {
-    /** A stop order, whose stop price may be missing. */
+    /** The stop order. Its stop price, at which trailing starts, is optional. */
     public final PlaceOrder order = new PlaceOrder();
-    /** Basis points that the price must come back to trigger the order. */
+    /** Basis points by which the price must retrace from its best value to trigger the order. */
     public int trailingBps;
 }

@@ -9,9 +9,7 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 
-/**
- * Moves the money of a fill between buyer, seller and revenue. The sum of all balances of an asset stays the same.
- */
+/** Settles a fill between the buyer, the seller and the revenue account. Each asset's total balance is unchanged. */
 final class Settlement
 {
     private final ExchangeState state;
@@ -27,12 +25,11 @@ final class Settlement
     }
 
     /**
-     * @param taker      incoming order; in an auction the later order.
-     * @param maker      resting order; in an auction the earlier order.
-     * @param lots       filled quantity.
-     * @param priceTicks price of the trade.
-     * @param isAuction  whether both orders pay the maker rate.
-     * @return the trade. The caller must still update the open quantities of both orders.
+     * Settles one fill. The caller must still update the open quantities of both orders.
+     *
+     * @param taker incoming order; in an auction the later order.
+     * @param maker resting order; in an auction the earlier order.
+     * @param isAuction whether both orders pay the maker rate.
      */
     Trade settle(
         final Order taker, final Order maker, final long lots, final long priceTicks, final boolean isAuction)
@@ -92,8 +89,8 @@ final class Settlement
     }
 
     /**
-     * The amount that the buyer held for these lots beyond the price. The last fill of a MARKET order refunds the rest
-     * of its hold.
+     * Returns the buyer's price improvement: the amount held for these lots beyond their cost. The last fill of a
+     * MARKET order refunds the rest of its hold.
      */
     private static long refund(
         final Order buyer, final long lots, final long priceTicks, final long lotAmount, final long quoteAmount)

@@ -11,8 +11,8 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 
 /**
- * Computes the state hash, which is equal on all replicas at one log position. A refused command does not change it.
- * Report sequences, counters, the chain id and the time are not part of it.
+ * Computes the state hash, which is equal on all replicas at the same log position. A rejected command does not change
+ * it. It excludes report sequence numbers, id counters, the chain id and the time.
  */
 final class StateHasher implements StateVisitor
 {

@@ -24,8 +24,9 @@ import org.agrona.collections.LongArrayList;
 import java.util.Arrays;
 
 /**
- * Restores a snapshot into a new state machine. Call the methods in the order in which {@link StateVisitor} got the
- * records. An inconsistent snapshot throws {@link io.lockstep.core.types.InvariantViolation}, and the node must stop.
+ * Restores a snapshot into a new state machine. Call the methods in the order in which {@link StateVisitor} received
+ * the records; their parameters mean the same as there. An inconsistent snapshot throws {@link
+ * io.lockstep.core.types.InvariantViolation}, and the node must stop.
  */
 public final class StateRestore
 {
@@ -52,14 +53,7 @@ public final class StateRestore
         order = state.memory.newView();
     }
 
-    /**
-     * Restore the values that are in no record. Call this first.
-     *
-     * @param chainId     name of the event chain, 0 before genesis.
-     * @param nowNs       cluster time.
-     * @param nextOrderId id of the next order.
-     * @param nextTradeId id of the next trade.
-     */
+    /** Restores the chain id (0 before genesis), the cluster time and the id counters. Call this first. */
     public void counters(final long chainId, final long nowNs, final long nextOrderId, final long nextTradeId)
     {
         state.begin(chainId);
@@ -68,27 +62,20 @@ public final class StateRestore
         state.nextTradeId = nextTradeId;
     }
 
-    /** @param featureLevel of a snapshot that names one. */
+    /** Not called for a snapshot at feature level 0. */
     public void featureLevel(final int featureLevel)
     {
         state.featureLevel = featureLevel;
     }
 
-    /**
-     * @param asset       asset to restore.
-     * @param netDeposits expected sum of its balances.
-     */
+    /** Restores an asset. {@link #end} checks that its balances add up to {@code netDeposits}. */
     public void asset(final Asset asset, final long netDeposits)
     {
         referenceData.add(asset);
         expectedNetDeposits[asset.assetId()] = netDeposits;
     }
 
-    /**
-     * @param definition          instrument to restore.
-     * @param status              current status.
-     * @param lastTradePriceTicks price of its last trade, or NULL_VALUE.
-     */
+    /** Restores an instrument. The last trade price is NULL_VALUE if it has never traded. */
     public void instrument(
         final InstrumentDefinition definition, final InstrumentStatus status, final long lastTradePriceTicks)
     {
@@ -102,11 +89,10 @@ public final class StateRestore
     }
 
     /**
-     * @param accountId              account to restore.
-     * @param feeGroupId             fee group.
-     * @param status                 status.
-     * @param accountSeq             sequence number of its latest report.
-     * @param forgottenRequestTimeNs latest request time among its forgotten orders, or NULL_VALUE.
+     * Restores an account.
+     *
+     * @param accountSeq sequence number of its latest execution report.
+     * @param forgottenRequestTimeNs latest request time among its evicted orders, or NULL_VALUE.
      */
     public void account(
         final long accountId,
@@ -122,13 +108,6 @@ public final class StateRestore
         ubs.restore(account.accountIndex(), accountSeq, forgottenRequestTimeNs);
     }
 
-    /**
-     * @param accountId owner.
-     * @param assetId   asset.
-     * @param available minor units.
-     * @param held      minor units.
-     * @param version   number of changes.
-     */
     public void balance(
         final long accountId, final int assetId, final long available, final long held, final long version)
     {
@@ -136,13 +115,8 @@ public final class StateRestore
     }
 
     /**
-     * Begin to restore an order.
-     *
-     * @param accountId     owner.
-     * @param instrumentId  instrument.
-     * @param clientOrderId the client's id.
-     * @return a draft with these fields. The caller sets all others except the handles, then calls {@link #openOrder}
-     *         or {@link #endedOrder}.
+     * Starts restoring an order. The caller sets the remaining fields of the returned draft, except the balance
+     * handles, then calls {@link #openOrder} or {@link #endedOrder}.
      */
     public OrderDraft order(final long accountId, final int instrumentId, final RequestId clientOrderId)
     {
@@ -156,24 +130,14 @@ public final class StateRestore
         return draft;
     }
 
-    /**
-     * Let the next order be pending.
-     *
-     * @param isDue whether the working order of its list was filled.
-     */
+    /** Marks the next order as pending. {@code isDue} says whether the working order of its list has filled. */
     public void pendingOrder(final boolean isDue)
     {
         isPending = true;
         this.isDue = isDue;
     }
 
-    /**
-     * Let the next order be one that follows the price.
-     *
-     * @param trailingBps distance in basis points.
-     * @param isFollowing whether it has begun to follow and was not triggered.
-     * @param bestTicks   the best price since then, or NULL_VALUE.
-     */
+    /** Marks the next order as a trailing stop; see {@link StateVisitor#onTrailingStop}. */
     public void trailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
     {
         this.trailingBps = trailingBps;
@@ -182,13 +146,10 @@ public final class StateRestore
     }
 
     /**
-     * Restore the order of the draft as an open one.
+     * Restores the drafted order as an open order.
      *
-     * @param leavesLots     open quantity.
-     * @param cumLots        filled quantity.
-     * @param cumQuoteAmount paid or received.
-     * @param shownLots      visible part of the open quantity.
-     * @param isTriggered    whether it has a stop price that was reached.
+     * @param shownLots displayed part of the open quantity.
+     * @param isTriggered whether it is a stop order that has triggered.
      */
     public void openOrder(
         final long leavesLots,
@@ -245,14 +206,7 @@ public final class StateRestore
             null != draft.selfTradePrevention, "restored order has codes that are known");
     }
 
-    /**
-     * Restore the order of the draft as an ended one.
-     *
-     * @param cumLots        filled quantity.
-     * @param cumQuoteAmount paid or received.
-     * @param status         final status.
-     * @param reason         why.
-     */
+    /** Restores the drafted order as a closed order, with its final status. */
     public void endedOrder(
         final long cumLots, final long cumQuoteAmount, final OrderStatus status, final CloseReason reason)
     {
@@ -263,15 +217,6 @@ public final class StateRestore
         state.orders.discard(order);
     }
 
-    /**
-     * @param accountId     owner.
-     * @param transferId    transfer to restore.
-     * @param kind          as {@link StateVisitor#onTransfer} describes.
-     * @param appliedTimeNs cluster time when it was applied.
-     * @param fingerprint   hash of its business fields.
-     * @param available     available amount after it.
-     * @param held          held amount after it.
-     */
     public void transfer(
         final long accountId,
         final RequestId transferId,
@@ -286,12 +231,6 @@ public final class StateRestore
         state.transfers.add(accountId, transferId, kind, appliedTimeNs, fingerprint, available, held);
     }
 
-    /**
-     * @param accountId  owner.
-     * @param transferId withdrawal to restore.
-     * @param assetId    asset that is held.
-     * @param amount     minor units.
-     */
     public void pendingWithdrawal(
         final long accountId, final RequestId transferId, final int assetId, final long amount)
     {
@@ -304,10 +243,8 @@ public final class StateRestore
     }
 
     /**
-     * @param feeGroupId   group, 0 for the instrument's own rates.
-     * @param instrumentId instrument. Groups from 1 may also use {@link FeeTable#EVERYWHERE}.
-     * @param makerFeePpm  millionths.
-     * @param takerFeePpm  millionths.
+     * Restores fee rates. Group 0 stands for the instrument's own rates; other groups may use {@link
+     * FeeTable#EVERYWHERE}.
      */
     public void fees(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
@@ -318,12 +255,7 @@ public final class StateRestore
         referenceData.setFees(feeGroupId, instrumentId, makerFeePpm, takerFeePpm);
     }
 
-    /**
-     * @param listId          list to restore. Its open orders must have been restored before.
-     * @param accountId       owner.
-     * @param contingencyType how its orders depend on each other.
-     * @param clientListId    the client's id.
-     */
+    /** Restores an order list. Its open orders must have been restored first. */
     public void orderList(
         final long listId,
         final long accountId,
@@ -349,11 +281,6 @@ public final class StateRestore
             state.orders.idHash(accountId, clientListId));
     }
 
-    /**
-     * @param accountId    whose orders are cancelled.
-     * @param instrumentId where, or 0 for all instruments.
-     * @param deadlineNs   cluster time when the countdown ends.
-     */
     public void countdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
         final int accountIndex = ubs.accountIndex(accountId);
@@ -361,13 +288,6 @@ public final class StateRestore
         state.countdowns.set(accountIndex, instrumentId, deadlineNs);
     }
 
-    /**
-     * @param accountId     whose limits; NULL_VALUE for all accounts that have none of their own.
-     * @param perTenSeconds most new orders in ten seconds.
-     * @param perDay        most new orders in a day.
-     * @param inTenSeconds  orders placed in the ten seconds that are now.
-     * @param inDay         orders placed today.
-     */
     public void orderRates(
         final long accountId, final int perTenSeconds, final int perDay, final int inTenSeconds, final int inDay)
     {
@@ -382,11 +302,7 @@ public final class StateRestore
         state.orderRates.restore(account, state.nowNs, inTenSeconds, inDay);
     }
 
-    /**
-     * Complete the restore and check the state hash.
-     *
-     * @param stateHash hash of the state that was saved.
-     */
+    /** Completes the restore, and checks the state against the hash saved in the snapshot. */
     public void end(final long stateHash)
     {
         final long[] orderIds = openOrderIds.toLongArray();

@@ -18,7 +18,7 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * Shows the state to a {@link StateVisitor}. It never iterates over a hash map, whose order may differ between nodes.
+ * Passes the state to a {@link StateVisitor}. It never iterates over a hash map, whose order may differ between nodes.
  */
 final class StateWalk
 {
@@ -88,7 +88,7 @@ final class StateWalk
         }
     }
 
-    /** A span of time that is over counts for nothing, so what is left of it must not show. */
+    /** Counts from past windows are omitted, because a restored node does not have them. */
     private void showOrderRates(final int[] accounts, final StateVisitor visitor)
     {
         final OrderRates rates = state.orderRates;
@@ -156,7 +156,7 @@ final class StateWalk
         for (final long listId : state.lists.ids())
         {
             final int orderCount = state.lists.contingencyType(state.lists.find(listId)).orderCount();
-            // The first pending order is due when the working order is gone.
+            // Once the working order is gone, the first pending order is due and was visited above.
             final long from = listId + (Order.NONE == state.orders.open(listId) ? 2 : 1);
             for (long orderId = from; orderId < listId + orderCount; orderId++)
             {
@@ -180,7 +180,7 @@ final class StateWalk
         }
     }
 
-    /** A restore ends the orders again in this sequence, which rebuilds the window and the kept orders. */
+    /** A restore closes the orders again in this sequence, which rebuilds the window and the per-account lists. */
     private void showEndedOrders(final int[] accounts, final StateVisitor visitor)
     {
         final EndedOrders ended = state.orders.ended();

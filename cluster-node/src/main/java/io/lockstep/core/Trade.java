@@ -5,7 +5,8 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.BalanceLeg;
 
 /**
- * A settled fill. Its orders have their state after the fill. The object is reused: it is valid until the next event.
+ * A settled fill. Its orders and balance legs show the state after the fill. The object is reused: it is valid until
+ * the next event.
  */
 public final class Trade
 {
@@ -30,121 +31,111 @@ public final class Trade
     Side takerSide;
     boolean isAuction;
 
-    /** @return id assigned by the core. */
     public long tradeId()
     {
         return tradeId;
     }
 
-    /** @return the maker's price; in an auction the price at which the book uncrossed. */
+    /** Returns the maker's price, or the auction price. */
     public long priceTicks()
     {
         return priceTicks;
     }
 
-    /** @return quantity. */
     public long lots()
     {
         return lots;
     }
 
-    /** @return price × quantity in minor units of the quote asset. */
+    /** Returns price × quantity in minor units of the quote asset. */
     public long quoteAmount()
     {
         return quoteAmount;
     }
 
-    /** @return quantity in minor units of the base asset. */
+    /** Returns the quantity in minor units of the base asset. */
     public long baseAmount()
     {
         return baseAmount;
     }
 
-    /** @return fee in the base asset; negative is a rebate. */
+    /** Returns the buyer's fee in the base asset; negative for a rebate. */
     public long buyerFee()
     {
         return buyerFee;
     }
 
-    /** @return fee in the quote asset; negative is a rebate. */
+    /** Returns the seller's fee in the quote asset; negative for a rebate. */
     public long sellerFee()
     {
         return sellerFee;
     }
 
-    /** @return amount that the buyer held for this fill but did not need. */
+    /** Returns the amount that the buyer held for this fill but did not need. */
     public long buyerRefund()
     {
         return buyerRefund;
     }
 
-    /** @return the buyer's report sequence. */
     public long buyerAccountSeq()
     {
         return buyerAccountSeq;
     }
 
-    /** @return the seller's report sequence. */
     public long sellerAccountSeq()
     {
         return sellerAccountSeq;
     }
 
-    /** @return the buy order. */
     public Order buyer()
     {
         return buyer;
     }
 
-    /** @return the sell order. */
     public Order seller()
     {
         return seller;
     }
 
-    /** @return side of the incoming order; in an auction the side of the later order. */
+    /** Returns the side of the incoming order; in an auction, of the later order. */
     public Side takerSide()
     {
         return takerSide;
     }
 
-    /** @return the buyer's quote balance after the fill. */
     public BalanceLeg buyerQuote()
     {
         return buyerQuote;
     }
 
-    /** @return the buyer's base balance after the fill. */
     public BalanceLeg buyerBase()
     {
         return buyerBase;
     }
 
-    /** @return the seller's base balance after the fill. */
     public BalanceLeg sellerBase()
     {
         return sellerBase;
     }
 
-    /** @return the seller's quote balance after the fill. */
     public BalanceLeg sellerQuote()
     {
         return sellerQuote;
     }
 
-    /** @return revenue's base balance after the fill; no leg when the buyer paid no fee. */
+    /** Returns the revenue account's base balance; empty when the buyer paid no fee. */
     public BalanceLeg revenueBase()
     {
         return revenueBase;
     }
 
-    /** @return revenue's quote balance after the fill; no leg when the seller paid no fee. */
+    /** Returns the revenue account's quote balance; empty when the seller paid no fee. */
     public BalanceLeg revenueQuote()
     {
         return revenueQuote;
     }
 
-    /** @return whether it is part of an auction. Both sides then pay the maker rate. */
+    /** Whether this is an auction trade, in which both sides pay the maker rate. */
     public boolean isAuction()
     {
         return isAuction;

@@ -12,8 +12,8 @@ import io.lockstep.core.types.Side;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Checks stop orders that follow the price. They go by the rules of other stop orders. One without a stop price is
- * checked as if it had one, as far from a price as its distance.
+ * Validates trailing stops by the rules of other stop orders. An order without a stop price is validated with an
+ * assumed one, at its trailing distance from the market price.
  */
 final class TrailingRules
 {
@@ -24,7 +24,7 @@ final class TrailingRules
         this.rules = rules;
     }
 
-    /** Checks an order that is placed now. Afterwards the draft has the stop price that was assumed. */
+    /** Validates an order that is placed now. Afterwards the draft has the assumed stop price. */
     RejectCode check(final PlaceOrder command, final int trailingBps, final OrderDraft draft)
     {
         final long fromTicks = draft.instrument.anchorPriceTicks();
@@ -43,7 +43,7 @@ final class TrailingRules
         return broken;
     }
 
-    /** Checks an order that is placed later, when the price is about {@code fromTicks}. */
+    /** Validates a pending order, assuming a market price of {@code fromTicks} at its activation. */
     RejectCode checkLater(
         final PlaceOrder command, final int trailingBps, final OrderDraft draft, final long fromTicks)
     {
@@ -64,7 +64,7 @@ final class TrailingRules
             trailingBps <= ExchangeLimits.MAX_TRAILING_BPS;
     }
 
-    /** Gives a command without a stop price one. Returns what it had. */
+    /** Sets an assumed stop price on a command that has none. Returns the original value, for the caller to restore. */
     private static long assumeStopPrice(
         final PlaceOrder command, final int trailingBps, final Instrument instrument, final long fromTicks)
     {
@@ -91,7 +91,7 @@ final class TrailingRules
             Math.max(fromTicks - distanceTicks, instrument.minPriceTicks());
     }
 
-    /** The stop price of an order that is placed now, or the one that it is taken to have. */
+    /** Returns an order's stop price, or the assumed one for a trailing stop without a stop price. */
     static long stopTicks(final Order order)
     {
         final long stopTicks = order.stopPriceTicks();

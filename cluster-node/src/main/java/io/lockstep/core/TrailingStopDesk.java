@@ -9,9 +9,7 @@ import io.lockstep.core.ubs.UBSCore;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Places stop orders that follow the price. One without a stop price follows from the last trade on.
- */
+/** Validates and places trailing stops. One without a stop price starts trailing from the last trade price. */
 final class TrailingStopDesk
 {
     private final ExchangeState state;

@@ -6,10 +6,10 @@ import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.RequestId;
 
 /**
- * Remembers the money commands of the last seven days, so that a repeated command is answered and not applied again.
+ * Retains the money commands of the last seven days, so that a resent command is deduplicated.
  * <p>
- * A withdrawal in two phases has two records: one for its hold and one for its end. The records are a ring, sorted by
- * time. A full ring refuses new commands and forgets nothing early.
+ * A two-phase withdrawal has two records: its hold and its completion. The records form a ring, sorted by time. A full
+ * ring rejects new commands and never evicts early.
  */
 final class TransferLog
 {
@@ -38,7 +38,7 @@ final class TransferLog
     private int capacity = INITIAL_CAPACITY;
     private long head;
     private long tail;
-    /** Time of the oldest record, so that a command need not look it up. */
+    /** Time of the oldest record, cached because every command checks it. */
     private long oldestTimeNs = Long.MAX_VALUE;
 
     TransferLog(final int maxSize)
@@ -67,13 +67,13 @@ final class TransferLog
         }
     }
 
-    /** Place of the command with this id, or NONE. The oldest record has place 0. */
+    /** Returns the index of the command with this id, or NONE. The oldest record has index 0. */
     int find(final long accountId, final RequestId transferId)
     {
         return find(accountId, transferId, false);
     }
 
-    /** Place of the end of the withdrawal with this id, or NONE. */
+    /** Returns the index of the completion of the withdrawal with this id, or NONE. */
     int findCompletion(final long accountId, final RequestId transferId)
     {
         return find(accountId, transferId, true);
@@ -162,7 +162,7 @@ final class TransferLog
             (int)ring[at + ID_WORD_4_AND_KIND]);
     }
 
-    /** The low 30 bits of a position, plus 1. It is unambiguous while the ring has at most 2^30 records. */
+    /** Encodes a ring position for the hash index: its low 30 bits plus 1. Unique up to 2^30 records. */
     private static int reference(final long position)
     {
         return (int)(position & 0x3FFF_FFFF) + 1;

@@ -11,7 +11,8 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Checks and applies money commands, each transfer id once. The checks follow the order of docs/api/rejects.md.
+ * Validates and applies money commands, at most once per transfer id. Checks run in the order of
+ * docs/api/rejects.md.
  */
 final class Treasury
 {
@@ -33,7 +34,7 @@ final class Treasury
         this.outcome = outcome;
     }
 
-    /** @param reason kind of the command: DEPOSIT, WITHDRAWAL, WITHDRAWAL_HOLD, TRANSFER_OUT or ADJUSTMENT. */
+    /** Applies a command of the kind DEPOSIT, WITHDRAWAL, WITHDRAWAL_HOLD, TRANSFER_OUT or ADJUSTMENT. */
     CommandOutcome move(final MoneyCommand command, final BalanceReason reason)
     {
         final int accountIndex = ubs.accountIndex(command.accountId);
@@ -161,7 +162,7 @@ final class Treasury
         return RejectCode.NONE == code && !hasRoom(reason) ? RejectCode.BUSY : code;
     }
 
-    /** Looks for an earlier use of the transfer id. A repeated command becomes a duplicate; another one is refused. */
+    /** Checks for an earlier use of the transfer id: a resend is a duplicate, and a different command is rejected. */
     private RejectCode checkKnown(final MoneyCommand command, final long fingerprint)
     {
         final int place = transfers.find(command.accountId, command.transferId);
@@ -196,8 +197,8 @@ final class Treasury
     private boolean hasRoom(final BalanceReason reason)
     {
         final boolean isHold = BalanceReason.WITHDRAWAL_HOLD == reason;
-        // Each pending withdrawal reserves a record for its end. The money may have left already, so the second phase
-        // must never be refused for lack of room.
+        // Each pending withdrawal reserves a record for its completion. The money may have left already, so the second
+        // phase must never be rejected for lack of room.
         return transfers.hasRoomFor(withdrawals.size() + (isHold ? 2 : 1)) && ubs.hasRoomFor(1) &&
             (!isHold || withdrawals.hasRoom());
     }
@@ -289,7 +290,7 @@ final class Treasury
         return outcome.reject(code);
     }
 
-    /** Hash of the business fields. A repeated command has the same hash. */
+    /** Hashes the business fields, to distinguish a resend from a different command with the same transfer id. */
     private static long fingerprint(final MoneyCommand command, final BalanceReason reason)
     {
         long hash = Hashing64.mix(Hashing64.mix(reason.code(), command.assetId), command.amount);

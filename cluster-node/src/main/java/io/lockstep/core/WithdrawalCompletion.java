@@ -2,9 +2,7 @@ package io.lockstep.core;
 
 import io.lockstep.core.types.RequestId;
 
-/**
- * A command for the second phase of a withdrawal. The adapter reuses the object.
- */
+/** A command for the second phase of a withdrawal. Mutable and reused. */
 public final class WithdrawalCompletion
 {
     /** Transfer id of the command that held the amount. */
@@ -12,6 +10,6 @@ public final class WithdrawalCompletion
     public long accountId;
     /** True when the money has left the exchange. False makes the held amount available again. */
     public boolean isSettle;
-    /** False when the command had an unknown code for {@link #isSettle}. */
+    /** False when the command had an unknown enum code for {@link #isSettle}. */
     public boolean isSettleKnown;
 }

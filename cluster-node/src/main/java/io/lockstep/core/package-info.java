@@ -1,7 +1,6 @@
 /**
  * The deterministic core: commands in, events out. Start at {@link io.lockstep.core.ExchangeStateMachine}.
  * <p>
- * The build refuses clocks, randomness, floating point, input and output, codecs and logging here and in all packages
- * below.
+ * The build forbids clocks, randomness, floating point, I/O, codecs and logging in this package and its subpackages.
  */
 package io.lockstep.core;

@@ -4,11 +4,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
 /**
- * The hash that links each event to all before it: XXH64 (seed 0) over the event's bytes, with the previous event's
- * hash standing in its last eight bytes. Event 1 follows the chain id.
+ * The hash chain that links each event to all earlier ones: XXH64 (seed 0) over the event's bytes, with the previous
+ * event's hash substituted for the last eight bytes. Event 1 uses the chain id instead.
  * <p>
- * Algorithm: xxHash specification, XXH64, little-endian. Stateless and allocation free. Every event is hashed by the
- * node and by all who read it, so its bounds are checked once and not at each of its words.
+ * Follows the xxHash specification, little-endian. Stateless and allocation-free. The node and every consumer hash each
+ * event, so bounds are checked once per event and not per word.
  */
 public final class EventChain
 {
@@ -27,13 +27,11 @@ public final class EventChain
     }
 
     /**
-     * Hash of an event that follows another.
+     * Returns the unsigned chain hash of an event.
      *
-     * @param previousHash of the event before, or the chain id for the first.
-     * @param buffer       that holds the event.
-     * @param offset       of its SBE message header.
-     * @param length       of the whole event in bytes, the hash field included; what that field holds is ignored.
-     * @return the event's hash, unsigned.
+     * @param previousHash hash of the previous event, or the chain id for the first.
+     * @param offset of the event's SBE message header.
+     * @param length of the whole event in bytes, including the hash field, whose content is ignored.
      */
     public static long next(final long previousHash, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -45,27 +43,20 @@ public final class EventChain
         return next(previousHash, buffer.byteArray(), buffer.addressOffset() + offset, length);
     }
 
-    /**
-     * The same for who writes an event to memory outside of the heap and has checked its bounds.
-     *
-     * @param previousHash of the event before, or the chain id for the first.
-     * @param address      of its SBE message header.
-     * @param length       of the whole event in bytes, the hash field included.
-     * @return the event's hash, unsigned.
-     */
+    /** As {@link #next(long, DirectBuffer, int, int)}, for an off-heap event whose bounds the caller has checked. */
     public static long next(final long previousHash, final long address, final int length)
     {
         return next(previousHash, null, address, length);
     }
 
-    /** Without an array it is known that no object is read, so nothing that the caller holds need be read again. */
+    /** With a constant null array the JIT compiler knows that reads are off-heap, and need not reload heap fields. */
     private static long next(final long previousHash, final byte[] array, final long start, final int length)
     {
         return 0 == length % Long.BYTES ? nextOfWords(previousHash, array, start, length) :
             nextOfBytes(previousHash, array, start, length);
     }
 
-    /** An event of whole words, as nearly all are. Longer methods than this are not compiled into their callers. */
+    /** Fast path for lengths that are a multiple of 8, as nearly all are. A longer method would not be inlined. */
     private static long nextOfWords(final long previousHash, final byte[] array, final long start, final int length)
     {
         final long lastWordAt = start + length - Long.BYTES;
@@ -151,14 +142,14 @@ public final class EventChain
         return UnsafeApi.getLongUnaligned(array, address, false);
     }
 
-    /** The last whole word of an event that is not of whole words: its bytes end in it, the previous hash begins. */
+    /** Builds the last whole word of an odd-length event: its final bytes, then the start of the previous hash. */
     private static long joint(final long word, final long previousHash, final int oddLength)
     {
         final int oddBits = oddLength * Byte.SIZE;
         return word & ~(-1L << oddBits) | previousHash << oddBits;
     }
 
-    /** What of the previous hash did not fit into the last whole word. */
+    /** Mixes in the bytes of the previous hash that did not fit into the last whole word. */
     private static long mixOdd(final long start, final long previousHash, final int oddLength)
     {
         long hash = start;

@@ -1,22 +1,19 @@
 package io.lockstep.sbe;
 
 /**
- * Says which commands a cluster takes. Nodes of different releases can share a cluster, because it refuses the commands
- * of levels that it has not reached.
+ * The feature level gates the commands and rules that releases add. A cluster rejects commands above its current level,
+ * so nodes of different releases stay identical during a rolling upgrade.
  */
 public final class FeatureLevel
 {
-    /** The level that this release has. */
+    /** The highest level that this release supports. */
     public static final int LATEST = 5;
 
     private FeatureLevel()
     {
     }
 
-    /**
-     * @param featureLevel any value.
-     * @return whether this release has it.
-     */
+    /** Whether this release supports the level. */
     public static boolean isKnown(final int featureLevel)
     {
         return featureLevel >= 0 && featureLevel <= LATEST;

@@ -1,6 +1,5 @@
 /**
- * What the schemas cannot say: the geometry of the event stream and the hash that chains it. The codecs are generated
- * into the
- * packages below this one.
+ * The parts of the protocol that SBE schemas cannot express: the event stream's geometry, its hash chain, and feature
+ * levels. The codecs are generated into the subpackages.
  */
 package io.lockstep.sbe;

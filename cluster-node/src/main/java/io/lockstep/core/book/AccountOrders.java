@@ -2,24 +2,17 @@ package io.lockstep.core.book;
 
 import io.lockstep.core.ubs.Account;
 
-/**
- * Lists the open orders of each account by order id. The links of a list are fields of the orders' records.
- */
+/** Keeps each account's open orders in an intrusive linked list, sorted by order id. */
 public final class AccountOrders
 {
     private final Order neighbour;
 
-    /** @param memory records of orders. */
     public AccountOrders(final BookMemory memory)
     {
         neighbour = memory.newView();
     }
 
-    /**
-     * Add an order to the end of its owner's list.
-     *
-     * @param order open order. Its id must be higher than those of its owner's other orders in the list.
-     */
+    /** Appends an order to its account's list. Its id must be higher than all ids in the list. */
     public void append(final Order order)
     {
         final Account account = order.owner();
@@ -38,11 +31,6 @@ public final class AccountOrders
         }
     }
 
-    /**
-     * Take an order out of its owner's list.
-     *
-     * @param order that is in the list.
-     */
     public void remove(final Order order)
     {
         final Account account = order.owner();

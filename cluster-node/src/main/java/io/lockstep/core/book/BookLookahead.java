@@ -4,20 +4,20 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * Prefetches the parts of the books that the next commands will read.
+ * Prefetches the parts of the books that upcoming commands will read.
  * <p>
- * One command follows a chain of pointers, so its cache misses come one after the other. Misses of different commands
- * can overlap. Each step is therefore taken for all commands before the next step. This is group prefetching: Chen et
- * al., "Improving Hash Join Performance through Prefetching", ICDE 2004.
+ * One command chases pointers, so its cache misses are serial. Misses of different commands can overlap, so each step
+ * runs for all commands before the next step. This is group prefetching: Chen et al., "Improving Hash Join Performance
+ * through Prefetching", ICDE 2004.
  * <p>
- * The loops that wait for memory are short and hardly branch, so that the processor runs many rounds at once. They
- * read place 0 where there is no order or level, because that place always exists.
+ * The loops are short and nearly branch-free, so that the processor overlaps many iterations. Where an order or level
+ * is missing they read record 0, which always exists.
  * <p>
- * Nothing here changes the books, so wrong hints do no harm. Single-threaded; allocates nothing.
+ * Nothing here changes the books, so wrong hints are harmless. Single-threaded; allocates nothing.
  */
 public final class BookLookahead
 {
-    /** Most commands between two calls of {@link #read}. */
+    /** Maximum number of commands announced between two calls of {@link #read}. */
     public static final int MAX_COMMANDS = 32;
     /** With fewer open orders the books stay in the cache, and prefetching costs more than it saves. */
     public static final int LEAST_ORDERS = 16_384;
@@ -28,30 +28,24 @@ public final class BookLookahead
     private final Order view;
     private final PriceLevels levels;
 
-    /** Of each command: the id of the order that it names. */
+    /** Per command: the id of the order that it refers to. */
     private final long[] orderIds = new long[MAX_COMMANDS];
-    /** One more than there are commands: the last is always 0, and stands for the order of an arrival. */
+    /** Per command: its order. The extra last entry is always 0 and stands for a new order, which has no record yet. */
     private final int[] orders = new int[MAX_COMMANDS + 1];
     private int count;
-    /** Commands whose orders may end. */
+    /** Indexes of the commands that may close their order. */
     private final int[] ending = new int[MAX_COMMANDS];
     private int endingCount;
-    /** Commands whose orders join a level, with side and price, and then that level. */
+    /** Indexes of the commands whose order joins a price level. The next arrays have its side, price and level. */
     private final int[] joining = new int[MAX_COMMANDS];
     private final int[] sides = new int[MAX_COMMANDS];
     private final long[] priceTicks = new long[MAX_COMMANDS];
     private final int[] joined = new int[MAX_COMMANDS];
     private int joiningCount;
     private final PricePage[] pages = new PricePage[2 * MAX_COMMANDS];
-    /** Keeps the JIT compiler from removing the reads. */
+    /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
-    /**
-     * @param books    to read.
-     * @param memory   records of orders and levels.
-     * @param openById finds the orders that commands name.
-     * @param ubs      balances that orders pay from.
-     */
     public BookLookahead(final Books books, final BookMemory memory, final OrdersById openById, final UBSCore ubs)
     {
         this.books = books;
@@ -61,40 +55,28 @@ public final class BookLookahead
         levels = memory.levels();
     }
 
-    /** @param orderId of an open order that will shrink or end. */
+    /** Announces a command that reduces or closes an open order. */
     public void onChange(final long orderId)
     {
         ending[endingCount++] = count;
         orderIds[count++] = orderId;
     }
 
-    /**
-     * Announce a command that changes the price of an order.
-     *
-     * @param orderId      of an open order.
-     * @param instrumentId of an instrument.
-     * @param ticks        new price.
-     */
+    /** Announces a command that moves an open order to a new price. */
     public void onMove(final long orderId, final int instrumentId, final long ticks)
     {
         join(count, Books.sideNumber(instrumentId, Side.BUY), ticks);
         orderIds[count++] = orderId;
     }
 
-    /** As {@link #onMove}, but the order ends, and a new one takes the price. */
+    /** Announces a command that closes an open order and places a new one at the given price. */
     public void onReplace(final long orderId, final int instrumentId, final long ticks)
     {
         ending[endingCount++] = count;
         onMove(orderId, instrumentId, ticks);
     }
 
-    /**
-     * Announce a command that places an order.
-     *
-     * @param instrumentId of an instrument.
-     * @param side         of the order.
-     * @param ticks        price of the order.
-     */
+    /** Announces a command that places an order. */
     public void onArrival(final int instrumentId, final Side side, final long ticks)
     {
         join(MAX_COMMANDS, Books.sideNumber(instrumentId, side), ticks);
@@ -108,7 +90,7 @@ public final class BookLookahead
         joiningCount++;
     }
 
-    /** Prefetches for all announced commands. Each loop reads at addresses that a loop before has found. */
+    /** Prefetches for all announced commands. Each loop reads addresses that an earlier loop found. */
     public void read()
     {
         for (int i = 0; i < count; i++)
@@ -134,12 +116,12 @@ public final class BookLookahead
         return read;
     }
 
-    /** The pages that orders join, then those that they leave. */
+    /** Finds the price pages that orders join, then those that they leave. */
     private void findPages()
     {
         for (int i = 0; i < joiningCount; i++)
         {
-            // An open order knows whether it buys or sells. The record at place 0 adds nothing.
+            // An open order's record supplies the sell bit. For a new order, record 0 leaves the side unchanged.
             final BookSide side = books.side(sides[i] | view.at(orders[joining[i]]).sideNumber() & 1);
             pages[i] = side.peekPage(priceTicks[i]);
             joined[i] = side.slotOf(priceTicks[i]);

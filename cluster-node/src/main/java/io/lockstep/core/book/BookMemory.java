@@ -8,11 +8,11 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * The memory of all books: records of orders and pages of price levels.
+ * The off-heap allocator for the order records and price pages of all books.
  * <p>
- * A place counts units of 16 bytes, so an int reaches 32 GiB. Place 0 means none. The record that was freed last is
- * used first, because it is still in the cache. All books share what is free. So they never take more than the most
- * open orders need.
+ * A record is addressed by an int reference in units of 16 bytes, which reaches 32 GiB. Reference 0 means none. The
+ * free lists are LIFO, because the record freed last is still in the cache. All books share them, so memory use is
+ * bounded by the peak number of open orders.
  */
 public final class BookMemory
 {
@@ -21,7 +21,7 @@ public final class BookMemory
 
     static
     {
-        // Each order may have two records, and each open one may be alone in its page.
+        // Worst case: every order has an extension record, and every open order is alone in its price page.
         final long openOrders = ExchangeLimits.MAX_OPEN_ORDERS + 1L;
         final long keptOrders = (long)ExchangeLimits.MAX_ACCOUNTS * ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT + 1;
         Invariants.require(
@@ -38,15 +38,11 @@ public final class BookMemory
     private int freeOrder;
     private PricePage freePage;
 
-    /**
-     * @param ubs           accounts.
-     * @param referenceData instruments.
-     */
     public BookMemory(final UBSCore ubs, final ReferenceData referenceData)
     {
         this.ubs = ubs;
         this.referenceData = referenceData;
-        // Prefetching may follow the links of place 0. They lead back to place 0.
+        // Prefetching may follow the links of record 0, so they must lead back to record 0.
         for (int field = 0; field < Order.LENGTH; field += Long.BYTES)
         {
             memory.putLong(field, 0);
@@ -58,7 +54,7 @@ public final class BookMemory
         return (long)place << UNIT_BITS;
     }
 
-    /** @return a view of its own, for callers that read several orders at a time. */
+    /** Creates a separate order flyweight, for callers that read several orders at a time. */
     public Order newView()
     {
         return new Order(memory, ubs, referenceData);
@@ -79,7 +75,7 @@ public final class BookMemory
         return indexNodes;
     }
 
-    /** A page of levels without orders. Its key is what it was before. */
+    /** Returns a page of empty price levels. The caller must set its key. */
     PricePage takePage()
     {
         final PricePage page = freePage;
@@ -101,7 +97,7 @@ public final class BookMemory
         return page;
     }
 
-    /** Free a page whose levels have no orders. */
+    /** Frees a page whose price levels are all empty. */
     void givePage(final PricePage page)
     {
         page.lower = null;
@@ -109,7 +105,7 @@ public final class BookMemory
         freePage = page;
     }
 
-    /** @return bytes that all records take, free ones included. */
+    /** Returns the bytes used by all records, free ones included. */
     public long recordBytes()
     {
         return offset(end);
@@ -140,26 +136,14 @@ public final class BookMemory
         freeOrder = place;
     }
 
-    /**
-     * Create the record of an order. The order is in no book and in no list.
-     *
-     * @param draft fields of the order.
-     * @param view  set to show the order.
-     * @return the view.
-     */
+    /** Creates an order's record, not yet linked into any book or list. Returns {@code view}, moved to the record. */
     public Order create(final OrderDraft draft, final Order view)
     {
         final int place = takeRecord();
         return view.at(place).create(draft, SecondRecord.isNeeded(draft) ? takeRecord() : Order.NONE);
     }
 
-    /**
-     * Copy an order from other memory into this one.
-     *
-     * @param order to copy.
-     * @param view  set to show the copy.
-     * @return the view.
-     */
+    /** Copies an order from another memory block into this one. Returns {@code view}, moved to the copy. */
     public Order copy(final Order order, final Order view)
     {
         final int more = Order.NONE == order.more() ? Order.NONE : takeRecord();
@@ -167,12 +151,7 @@ public final class BookMemory
         return view;
     }
 
-    /**
-     * Give an order another client order id.
-     *
-     * @param order         to change.
-     * @param clientOrderId from now on.
-     */
+    /** Changes an order's client order id, adding an extension record if the id needs one. */
     public void rename(final Order order, final RequestId clientOrderId)
     {
         if (Order.NONE == order.more() && SecondRecord.isNeeded(clientOrderId))
@@ -182,11 +161,7 @@ public final class BookMemory
         order.rename(clientOrderId);
     }
 
-    /**
-     * Free the record of an order.
-     *
-     * @param order that ended. Nothing may refer to it any more.
-     */
+    /** Frees the records of a closed order. Nothing may refer to the order any more. */
     public void discard(final Order order)
     {
         final int more = order.more();

@@ -4,11 +4,11 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.Side;
 
 /**
- * One side of a book: price levels, and in each level the orders by time. {@link WaitingOrders} uses the same
- * structure, with stop prices in place of limit prices.
+ * One side of a book: price levels, each with its orders in time priority. {@link WaitingOrders} uses the same
+ * structure with stop prices.
  * <p>
- * Inside, a price becomes a key: the price itself for asks, its complement for bids. The lowest key is thus the best
- * price on both sides, and most of the code need not know the side.
+ * Internally a price becomes a key: the price itself for asks, its bitwise complement for bids. The lowest key is thus
+ * the best price on both sides, and most of the code is independent of the side.
  */
 public final class BookSide
 {
@@ -23,12 +23,12 @@ public final class BookSide
     private final PriceLevels levels;
     private final PriceIndex index;
     private final long flip;
-    /** Cache of pages, indexed by the lowest bits of their keys. */
+    /** Direct-mapped cache of price pages, indexed by the low bits of their keys. */
     private PricePage[] finder = new PricePage[8];
     private PricePage lowest;
     private PricePage highest;
     private int pageCount;
-    /** NO_LEVEL for an empty side. The best key cannot show that, because every value is a possible price. */
+    /** NO_LEVEL for an empty side. The best key has no such sentinel, because every value is a possible price. */
     private int bestLevel = NO_LEVEL;
     private long bestKey;
 
@@ -50,47 +50,36 @@ public final class BookSide
         return (int)key & SLOT_MASK;
     }
 
-    /** @return whether it has no order. */
     public boolean isEmpty()
     {
         return NO_LEVEL == bestLevel;
     }
 
-    /** @return best price, or {@link #NONE}. */
+    /** Returns the best price, or {@link #NONE}. */
     public long bestTicks()
     {
         return isEmpty() ? NONE : bestKey ^ flip;
     }
 
-    /** @return the order that trades first. The side must not be empty. */
+    /** Returns the order with the highest priority. The side must not be empty. */
     public int firstOrder()
     {
         return levels.first(bestLevel);
     }
 
-    /**
-     * @param takerLimitTicks the worst price that an order on the other side accepts.
-     * @return whether such an order trades with the best order here.
-     */
+    /** Whether a taker with this limit price would trade with the best order of this side. */
     public boolean isReachedBy(final long takerLimitTicks)
     {
         return bestKey <= (takerLimitTicks ^ flip) && !isEmpty();
     }
 
-    /**
-     * @param takerLimitTicks the worst price that an order on the other side accepts.
-     * @param priceTicks      a price of this side.
-     * @return whether such an order may trade at this price.
-     */
+    /** Whether a taker with this limit price may trade at {@code priceTicks}. */
     public boolean isWithin(final long takerLimitTicks, final long priceTicks)
     {
         return (priceTicks ^ flip) <= (takerLimitTicks ^ flip);
     }
 
-    /**
-     * @param priceTicks of a level.
-     * @return price of the next worse level, or {@link #NONE}.
-     */
+    /** Returns the price of the next worse level after an existing level, or {@link #NONE}. */
     public long worseTicks(final long priceTicks)
     {
         final long key = priceTicks ^ flip;
@@ -119,50 +108,37 @@ public final class BookSide
         return (page.key << PricePage.LEVEL_BITS | slot) ^ flip;
     }
 
-    /** @return the lowest price with a level, or {@link #NONE}. */
+    /** Returns the lowest price that has orders, or {@link #NONE}. */
     public long lowestTicks()
     {
         return 0 == flip || isEmpty() ? bestTicks() : ticks(highest, lastSlot(highest.inUse));
     }
 
-    /**
-     * @param priceTicks of a level.
-     * @return the next higher price with a level, or {@link #NONE}.
-     */
+    /** Returns the price of the next higher level after an existing level, or {@link #NONE}. */
     public long higherTicks(final long priceTicks)
     {
         return 0 == flip ? worseTicks(priceTicks) : betterTicks(priceTicks);
     }
 
-    /**
-     * @param priceTicks of a level.
-     * @return the level. Its last order links to it, which ends an iteration.
-     */
+    /** Returns the existing level at a price. Its last order links back to the level, which ends an iteration. */
     public int level(final long priceTicks)
     {
         final long key = priceTicks ^ flip;
         return key == bestKey ? bestLevel : find(pageKey(key)).levels + slot(key);
     }
 
-    /**
-     * @param level of this side.
-     * @return its first order.
-     */
     public int firstOrder(final int level)
     {
         return levels.first(level);
     }
 
-    /**
-     * @param level of this side.
-     * @return open quantity of its orders, hidden parts included.
-     */
+    /** Returns the open quantity at a price level, hidden iceberg quantity included. */
     public long volumeLots(final int level)
     {
         return levels.volumeLots(level);
     }
 
-    /** The page with this key, which must exist. */
+    /** Returns the page with this key, which must exist. */
     private PricePage find(final long pageKey)
     {
         final int at = (int)pageKey & finder.length - 1;
@@ -175,13 +151,13 @@ public final class BookSide
         return page;
     }
 
-    /** The page that the cache has where that of a price would be, or null. This reads no page. */
+    /** Returns the cached page for a price without reading it, so it may be null or the wrong page. */
     PricePage peekPage(final long priceTicks)
     {
         return finder[(int)pageKey(priceTicks ^ flip) & finder.length - 1];
     }
 
-    /** Where in its page the level of a price is. */
+    /** Returns the index of a price's level within its page. */
     int slotOf(final long priceTicks)
     {
         return slot(priceTicks ^ flip);
@@ -233,7 +209,7 @@ public final class BookSide
         }
     }
 
-    /** The page with this key. It is created when it does not exist. */
+    /** Returns the page with this key, creating it if needed. */
     private PricePage openPage(final long pageKey)
     {
         final PricePage page = finder[(int)pageKey & finder.length - 1];

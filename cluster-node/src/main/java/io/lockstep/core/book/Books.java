@@ -6,10 +6,9 @@ import io.lockstep.core.types.Side;
 import java.util.Arrays;
 
 /**
- * The order books of all instruments, in price-time priority. Beside them are the orders that wait for a stop price,
- * and the queue of expiries.
+ * The order books of all instruments, with their stop order books and the queue of GTD expiries.
  * <p>
- * Each side of a book has a number, which its orders carry. So an order finds its side without a branch.
+ * Each side of a book has a number that its orders store, so an order finds its side without a branch.
  */
 public final class Books
 {
@@ -19,7 +18,6 @@ public final class Books
     private BookSide[] sides = new BookSide[16];
     private WaitingOrders[] waiting = new WaitingOrders[8];
 
-    /** @param memory records of orders and levels. */
     public Books(final BookMemory memory)
     {
         this.memory = memory;
@@ -27,11 +25,7 @@ public final class Books
         expiry = new ExpiryQueue(memory);
     }
 
-    /**
-     * Create the book of a new instrument.
-     *
-     * @param instrument new instrument.
-     */
+    /** Creates the books of a new instrument. */
     public void open(final Instrument instrument)
     {
         final int instrumentId = instrument.instrumentId();
@@ -45,7 +39,7 @@ public final class Books
         waiting[instrumentId] = new WaitingOrders(instrument, memory);
     }
 
-    /** Bids have an even number, and their asks the next one. */
+    /** An instrument's bids have an even number, and its asks the next one. */
     static int sideNumber(final int instrumentId, final Side side)
     {
         return instrumentId << 1 | side.ordinal();
@@ -56,87 +50,55 @@ public final class Books
         return sides[sideNumber];
     }
 
-    /**
-     * @param instrumentId of an instrument.
-     * @param side         of the resting orders.
-     * @return that side of its book.
-     */
     public BookSide side(final int instrumentId, final Side side)
     {
         return sides[sideNumber(instrumentId, side)];
     }
 
-    /**
-     * @param instrumentId of an instrument.
-     * @param takerSide    of an incoming order.
-     * @return the side that it trades with.
-     */
+    /** Returns the side of the book that a taker trades with. */
     public BookSide opposite(final int instrumentId, final Side takerSide)
     {
         return sides[sideNumber(instrumentId, takerSide) ^ 1];
     }
 
-    /**
-     * @param taker any order.
-     * @return the side that it trades with.
-     */
+    /** Returns the side of the book that a taker trades with. */
     public BookSide opposite(final Order taker)
     {
         return sides[taker.sideNumber() ^ 1];
     }
 
-    /**
-     * @param instrumentId of an instrument.
-     * @return its orders that wait for a stop price.
-     */
+    /** Returns the instrument's untriggered stops. */
     public WaitingOrders waiting(final int instrumentId)
     {
         return waiting[instrumentId];
     }
 
-    /** @return queue of the open orders that have an expiry time. */
     public ExpiryQueue expiry()
     {
         return expiry;
     }
 
-    /**
-     * Add an order behind all others at its price. An iceberg shows its first part.
-     *
-     * @param order with a limit price and an open quantity.
-     */
+    /** Adds a limit order at the back of its price level. An iceberg displays its first slice. */
     public void add(final Order order)
     {
         order.showPart();
         restore(order);
     }
 
-    /**
-     * Add an order behind all others at its price. An iceberg keeps the part that it shows.
-     *
-     * @param order with a limit price and an open quantity.
-     */
+    /** Adds a limit order at the back of its price level, without changing its displayed quantity. */
     public void restore(final Order order)
     {
         sides[order.sideNumber()].add(order, order.priceTicks());
     }
 
-    /**
-     * Remove a resting order.
-     *
-     * @param order that rests.
-     */
     public void remove(final Order order)
     {
         sides[order.sideNumber()].remove(order, order.priceTicks());
     }
 
     /**
-     * Fill a resting order. A filled order leaves the book. When an iceberg's visible part is filled, its next part
-     * queues behind all others at its price.
-     *
-     * @param order that rests.
-     * @param lots  from 1 to its visible quantity.
+     * Fills from 1 lot up to the displayed quantity of a resting order. A filled order leaves the book. When an
+     * iceberg's displayed slice is filled, the next slice goes to the back of the price level.
      */
     public void fill(final Order order, final long lots)
     {
@@ -150,12 +112,7 @@ public final class Books
         order.leavesLots(order.leavesLots() - lots);
     }
 
-    /**
-     * Fill a resting order in an auction, hidden quantity included. The rest keeps its place in the queue.
-     *
-     * @param order that rests.
-     * @param lots  from 1 to its open quantity.
-     */
+    /** Fills a resting order in an auction, hidden quantity included. The remainder keeps its time priority. */
     public void fillInPlace(final Order order, final long lots)
     {
         take(order, lots);
@@ -167,11 +124,8 @@ public final class Books
     }
 
     /**
-     * Reduce a resting order. It keeps its priority, and an iceberg loses hidden quantity first.
-     *
-     * @param order          that rests.
-     * @param lots           from 1, less than its open quantity.
-     * @param releasedAmount reserved amount that becomes available.
+     * Reduces a resting order by less than its open quantity. It keeps its time priority, and an iceberg loses hidden
+     * quantity first.
      */
     public void reduce(final Order order, final long lots, final long releasedAmount)
     {
@@ -185,11 +139,8 @@ public final class Books
     }
 
     /**
-     * Reduce the visible quantity of a resting order. An iceberg's next part queues as after a fill.
-     *
-     * @param order          that rests.
-     * @param lots           from 1 to its visible quantity, less than its open quantity.
-     * @param releasedAmount reserved amount that becomes available.
+     * Reduces the displayed quantity of a resting order, by less than its open quantity. An iceberg's next slice is
+     * queued as after a fill.
      */
     public void reduceShown(final Order order, final long lots, final long releasedAmount)
     {

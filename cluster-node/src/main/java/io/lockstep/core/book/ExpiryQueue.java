@@ -3,8 +3,8 @@ package io.lockstep.core.book;
 import java.util.Arrays;
 
 /**
- * A binary heap of the open orders that have an expiry time, by that time, then by order id. An order's record has its
- * index in the heap, so removal needs no search. Only growth allocates.
+ * A binary heap of the open GTD orders, by expiry time, then by order id. An order's record stores its heap index, so
+ * removal needs no search. Only growth allocates.
  */
 public final class ExpiryQueue
 {
@@ -15,42 +15,30 @@ public final class ExpiryQueue
     private int[] heap = new int[64];
     private int size;
 
-    /** @param memory records of orders. */
     public ExpiryQueue(final BookMemory memory)
     {
         order = memory.newView();
         other = memory.newView();
     }
 
-    /** @return number of orders. */
     public int size()
     {
         return size;
     }
 
-    /**
-     * @param index in the heap, from 0.
-     * @return the order there. Its parent, at (index − 1) / 2, does not expire later.
-     */
+    /** Returns the order at a heap index. Its parent, at (index − 1) / 2, does not expire later. */
     public int at(final int index)
     {
         return heap[index];
     }
 
-    /**
-     * @param nowNs cluster time.
-     * @return the first order that has expired, or 0.
-     */
+    /** Returns the first order that has expired at this cluster time, or 0. */
     public int firstDue(final long nowNs)
     {
         return size > 0 && order.at(heap[0]).expireTimeNs() <= nowNs ? heap[0] : Order.NONE;
     }
 
-    /**
-     * Add an order. Adding it again does nothing.
-     *
-     * @param added order with an expiry time.
-     */
+    /** Adds a GTD order. Does nothing if the order is already queued. */
     public void add(final Order added)
     {
         if (NOT_QUEUED == added.expiryIndex())
@@ -63,11 +51,7 @@ public final class ExpiryQueue
         }
     }
 
-    /**
-     * Remove an order. Without effect when the order is not in the queue.
-     *
-     * @param removed order with an expiry time.
-     */
+    /** Removes a GTD order. Does nothing if the order is not queued. */
     public void remove(final Order removed)
     {
         final int index = removed.expiryIndex();

@@ -18,21 +18,21 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * A view of one order's record. {@link #at} moves the view to another order.
+ * A flyweight over one order's off-heap record. {@link #at} moves it to another order.
  * <p>
- * A record takes two cache lines. The first has the fields that moves, cancels and fills read. Rare fields are in a
- * second record: stop price, expiry, display quantity, quote quantity, what follows the price, and client order ids of
- * more than 16 characters.
+ * A record takes two cache lines. The first has the fields that moves, cancels and fills read. Rare fields are in an
+ * extension record: stop price, expiry, display quantity, quote quantity, trailing state, and client order ids of more
+ * than 16 characters.
  * <p>
  * Prices are in ticks, quantities in lots, amounts in minor units.
  */
 public final class Order extends MemoryRecord
 {
-    /** No order. */
+    /** The record reference that stands for no order. */
     public static final int NONE = 0;
 
     static final int LENGTH = 128;
-    /** Orders and price levels begin with the same two links, so a level can be the end of its own list. */
+    /** Orders and price levels begin with the same two links, so a level can be the sentinel of its own list. */
     static final int NEXT = 0;
     static final int PREVIOUS = 4;
 
@@ -43,7 +43,7 @@ public final class Order extends MemoryRecord
     private static final int LEAVES_LOTS = 32;
     private static final int HELD_AMOUNT = 40;
     private static final int REQUEST_TIME_NS = 48;
-    /** An ended order has its status and close reason here. */
+    /** A closed order reuses this field for its status and close reason. */
     private static final int PAY_HANDLE = 56;
     private static final int LEVEL = 60;
 
@@ -51,7 +51,7 @@ public final class Order extends MemoryRecord
     private static final int CUM_QUOTE_AMOUNT = 72;
     private static final int FINGERPRINT = 80;
     private static final int ID_WORD_0 = 88;
-    /** An order with a second record has the place of that record here. */
+    /** An order with an extension record stores the reference to that record here. */
     private static final int ID_WORD_1 = 96;
     private static final int CREATE_TIME_NS = 104;
     private static final int RECEIVE_HANDLE = 112;
@@ -59,7 +59,7 @@ public final class Order extends MemoryRecord
     private static final int NEXT_OF_ACCOUNT = 120;
     private static final int PREVIOUS_OF_ACCOUNT = 124;
 
-    /** The lowest bits are the number of its side in {@link Books}: the instrument's id, then this flag. */
+    /** The low bits of CODES are the order's side number in {@link Books}: the instrument id, then this flag. */
     private static final int SELL = 1;
     private static final int BOOK_SIDE_MASK = (1 << 14) - 1;
     private static final int TYPE_SHIFT = 14;
@@ -72,7 +72,7 @@ public final class Order extends MemoryRecord
     private static final int ENDED = 1 << 28;
     private static final int HAS_MORE = 1 << 29;
     private static final int IN_LIST = 1 << 30;
-    /** It waits too: for the working order of its list. */
+    /** The order waits for the working order of its list to fill. WAITING is set as well. */
     private static final int PENDING = 1 << 31;
 
     private static final int BUY_CODE = Side.BUY.code();
@@ -93,10 +93,7 @@ public final class Order extends MemoryRecord
         this.account = ubs.newView();
     }
 
-    /**
-     * @param place of an order.
-     * @return this.
-     */
+    /** Moves this flyweight to the record with the given reference, and returns it. */
     public Order at(final int place)
     {
         this.place = place;
@@ -104,18 +101,17 @@ public final class Order extends MemoryRecord
         return this;
     }
 
-    /** @return place of its record. */
     public int place()
     {
         return place;
     }
 
-    /** Writes the record of a new order. {@code more} is the place of its second record, or 0. */
+    /** Writes the record of a new order. {@code more} is the reference to its extension record, or 0. */
     Order create(final OrderDraft draft, final int more)
     {
         final boolean isByQuote = NULL_VALUE == draft.quantityLots;
         final boolean hasStop = NULL_VALUE != draft.stopTicks || 0 != draft.trailingBps;
-        // New memory is not zeroed. Readers follow the links of an order that never was in a list, too.
+        // New memory is not zeroed, and prefetching follows the links even of an order that was never in a list.
         link(NONE, NONE);
         putInt(ACCOUNT_INDEX, draft.accountIndex);
         putInt(CODES, Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
@@ -149,7 +145,7 @@ public final class Order extends MemoryRecord
         return this;
     }
 
-    /** Give a plain order a second record. Its client order id must be written again. */
+    /** Attaches an extension record. The client order id must then be written again, because the link overwrites it. */
     void addMore(final int place)
     {
         SecondRecord.put(memory, BookMemory.offset(place), NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 0);
@@ -169,10 +165,10 @@ public final class Order extends MemoryRecord
     }
 
     /**
-     * Copy its records.
+     * Copies the order's records.
      *
-     * @param copy view of a free record. It shows the copy afterwards.
-     * @param more free record for the copy of its second record.
+     * @param copy flyweight positioned on a free record.
+     * @param more free record that receives the extension record.
      */
     void copyTo(final Order copy, final int more)
     {
@@ -199,7 +195,7 @@ public final class Order extends MemoryRecord
         putInt(CODES, isSet ? codes() | flag : codes() & ~flag);
     }
 
-    /** Place of its second record, or 0. */
+    /** Returns the reference to the extension record, or 0. */
     int more()
     {
         return is(HAS_MORE) ? getInt(ID_WORD_1) : 0;
@@ -210,49 +206,44 @@ public final class Order extends MemoryRecord
         return is(HAS_MORE) ? memory.getLong(BookMemory.offset(more()) + field) : NULL_VALUE;
     }
 
-    /** @return id assigned by the core. */
     public long orderId()
     {
         return getLong(ORDER_ID);
     }
 
-    /** @return owner. */
     public long accountId()
     {
         return owner().accountId();
     }
 
-    /** @return the owner's account, valid until the next call of this view. */
+    /** Returns a flyweight over the order's account, valid until the next call on this order. */
     public Account owner()
     {
         return account.at(accountIndex());
     }
 
-    /** @return index of the owner's account. */
     public int accountIndex()
     {
         return getInt(ACCOUNT_INDEX);
     }
 
-    /** @return id of the traded instrument. */
     public int instrumentId()
     {
         return sideNumber() >>> 1;
     }
 
-    /** Number of its side in {@link Books}. */
+    /** Returns the number of the order's book side in {@link Books}. */
     int sideNumber()
     {
         return codes() & BOOK_SIDE_MASK;
     }
 
-    /** @return traded instrument. */
     public Instrument instrument()
     {
         return referenceData.knownInstrument(instrumentId());
     }
 
-    /** @return the client's id, valid until the next call of this view. */
+    /** Returns a reused object, valid until the next call on this order. */
     public RequestId clientOrderId()
     {
         final long word0 = getLong(ID_WORD_0);
@@ -263,18 +254,14 @@ public final class Order extends MemoryRecord
         return SecondRecord.getId(memory, BookMemory.offset(more()), word0, clientOrderId);
     }
 
-    /**
-     * @param accountIndex  of an account.
-     * @param clientOrderId the client's id of an order.
-     * @return whether this is that account's order with that id.
-     */
+    /** Whether this order has the given account and client order id. */
     public boolean isOf(final int accountIndex, final RequestId clientOrderId)
     {
         return accountIndex() == accountIndex && getLong(ID_WORD_0) == clientOrderId.word0() &&
             clientOrderId().isSame(clientOrderId);
     }
 
-    /** @return the price level that it is in, while it rests or waits for its stop price. */
+    /** Returns the order's price level. Valid only while it rests or is an untriggered stop. */
     public int level()
     {
         return getInt(LEVEL);
@@ -285,73 +272,68 @@ public final class Order extends MemoryRecord
         putInt(LEVEL, level);
     }
 
-    /** @return hash of the business fields of the command that placed it. */
+    /** Returns the hash of the business fields of the command that placed the order. */
     public long fingerprint()
     {
         return getLong(FINGERPRINT);
     }
 
-    /** @return cluster time when it was accepted. */
+    /** Returns the cluster time when the order was accepted. */
     public long createTimeNs()
     {
         return getLong(CREATE_TIME_NS);
     }
 
-    /** @return time of the latest request that placed or moved it, by the client's clock. */
+    /** Returns the time of the latest request that placed or moved the order, by the client's clock. */
     public long requestTimeNs()
     {
         return getLong(REQUEST_TIME_NS);
     }
 
-    /** @return side. */
     public Side side()
     {
         return is(SELL) ? Side.SELL : Side.BUY;
     }
 
-    /** @return code of its side on the wire. */
+    /** Returns the SBE code of the side. */
     public int sideCode()
     {
         return BUY_CODE + (codes() & SELL) * (SELL_CODE - BUY_CODE);
     }
 
-    /** @return type. */
     public OrderType orderType()
     {
         return OrderType.of(codes() >>> TYPE_SHIFT & 0xF);
     }
 
-    /** @return how long it stays active. */
     public TimeInForce timeInForce()
     {
         return TimeInForce.of(codes() >>> TIME_IN_FORCE_SHIFT & 0x7);
     }
 
-    /** @return whether it is a LIMIT_MAKER order, which must not take. */
+    /** Whether this is a LIMIT_MAKER (post-only) order. */
     public boolean isMakerOnly()
     {
         return (codes() & 0xF << TYPE_SHIFT) == LIMIT_MAKER;
     }
 
-    /** @return whether it has an expiry time. */
     public boolean isGoodTillDate()
     {
         return (codes() & 0x7 << TIME_IN_FORCE_SHIFT) == GTD;
     }
 
-    /** @return whether what does not trade at once stays in the book. */
+    /** Whether an unfilled remainder rests in the book. */
     public boolean mayRest()
     {
         return hasLimit() && ((codes() & 0x7 << TIME_IN_FORCE_SHIFT) == GTC || isGoodTillDate());
     }
 
-    /** @return what happens when it would trade with an order of its owner. */
     public SelfTradePrevention selfTradePrevention()
     {
         return SelfTradePrevention.of(codes() >>> SELF_TRADE_PREVENTION_SHIFT & 0x7);
     }
 
-    /** @return side, type, time in force and self-trade prevention as the codes of the wire, one byte each. */
+    /** Returns the SBE codes of side, type, time in force and self-trade prevention, one byte each, lowest first. */
     public int wireCodes()
     {
         final int codes = codes();
@@ -359,55 +341,53 @@ public final class Order extends MemoryRecord
             (codes >>> TIME_IN_FORCE_SHIFT & 0x7) << 16 | (codes >>> SELF_TRADE_PREVENTION_SHIFT & 0x7) << 24;
     }
 
-    /** @return limit price, NULL_VALUE for a market order. */
+    /** Returns the limit price, NULL_VALUE for a market order. */
     public long priceTicks()
     {
         return getLong(PRICE_TICKS);
     }
 
-    /** @return whether it has a limit price. */
     public boolean hasLimit()
     {
         return NULL_VALUE != priceTicks();
     }
 
-    /** @return stop price, NULL_VALUE for none. */
+    /** Returns the stop price, NULL_VALUE for none. */
     public long stopPriceTicks()
     {
         return getMore(SecondRecord.STOP_TICKS);
     }
 
-    /** @return distance in basis points at which it follows the price, 0 for all others. */
+    /** Returns the trailing distance in basis points, 0 unless this is a trailing stop. */
     public int trailingBps()
     {
         return is(HAS_MORE) ? memory.getInt(BookMemory.offset(more()) + SecondRecord.TRAILING_BPS) : 0;
     }
 
-    /** @return for an order with a stop price: true when it waits for a rise, false when it waits for a fall. */
+    /** Whether this stop order triggers on a rising price rather than a falling one. */
     public boolean isRising()
     {
         return orderType().isRising(side());
     }
 
-    /** @return whether it still waits for its stop price. Such an order is not in the book. */
+    /** Whether this is an untriggered stop or a pending order. Neither is in the order book. */
     public boolean isWaiting()
     {
         return is(WAITING);
     }
 
-    /** @return whether it has a stop price that was reached. */
+    /** Whether this is a stop order that has triggered. */
     public boolean isTriggered()
     {
         return (codes() & (HAS_STOP | WAITING)) == HAS_STOP;
     }
 
-    /** @param isWaiting whether it waits for its stop price. */
     public void isWaiting(final boolean isWaiting)
     {
         set(WAITING, isWaiting);
     }
 
-    /** @return cluster time when it expires, NULL_VALUE for never. */
+    /** Returns the cluster time when the order expires, NULL_VALUE for never. */
     public long expireTimeNs()
     {
         return getMore(SecondRecord.EXPIRE_TIME_NS);
@@ -424,43 +404,45 @@ public final class Order extends MemoryRecord
         memory.putInt(BookMemory.offset(more()) + SecondRecord.EXPIRY_INDEX, index);
     }
 
-    /** @return ordered quantity, NULL_VALUE for an order by quote quantity. */
+    /** Returns the ordered quantity, NULL_VALUE for an order by quote quantity. */
     public long quantityLots()
     {
         return isByQuote() ? NULL_VALUE : cumLots() + getLong(LEAVES_LOTS);
     }
 
-    /** @return quote amount to spend or receive, NULL_VALUE for none. */
+    /** Returns the quote amount to spend or receive, NULL_VALUE for none. */
     public long quoteQuantity()
     {
         return getMore(SecondRecord.QUOTE_QUANTITY);
     }
 
-    /** @return whether only a quote amount limits its size. */
+    /** Whether the order is sized by a quote amount alone. */
     public boolean isByQuote()
     {
         return is(BY_QUOTE);
     }
 
-    /** @return open quantity. For an order by quote quantity: what the rest of that amount buys at the last price. */
+    /**
+     * Returns the open quantity. For an order by quote quantity, the lots that its remaining amount buys at the last
+     * price.
+     */
     public long leavesLots()
     {
         return getLong(LEAVES_LOTS);
     }
 
-    /** @param leavesLots open quantity. */
     public void leavesLots(final long leavesLots)
     {
         putLong(LEAVES_LOTS, leavesLots);
     }
 
-    /** @return most that an iceberg shows at a time, NULL_VALUE for other orders. */
+    /** Returns an iceberg's slice size, NULL_VALUE for other orders. */
     public long displayLots()
     {
         return getMore(SecondRecord.DISPLAY_LOTS);
     }
 
-    /** Open quantity that an iceberg hides. It is 0 for all other orders. */
+    /** Returns an iceberg's hidden open quantity, 0 for other orders. */
     long hiddenLots()
     {
         return is(HAS_MORE) ? getMore(SecondRecord.HIDDEN_LOTS) : 0;
@@ -471,13 +453,13 @@ public final class Order extends MemoryRecord
         memory.putLong(BookMemory.offset(more()) + SecondRecord.HIDDEN_LOTS, hiddenLots);
     }
 
-    /** @return open quantity that others can see. */
+    /** Returns the open quantity that is currently displayed. */
     public long shownLots()
     {
         return leavesLots() - hiddenLots();
     }
 
-    /** Shows the next part of an iceberg. */
+    /** Displays the next slice of an iceberg. */
     void showPart()
     {
         if (NULL_VALUE != displayLots())
@@ -486,53 +468,49 @@ public final class Order extends MemoryRecord
         }
     }
 
-    /** @return filled quantity. */
     public long cumLots()
     {
         return getLong(CUM_LOTS);
     }
 
-    /** @return quote amount that a buyer paid, or that a seller received before fees. */
+    /** Returns the quote amount that a buyer paid, or that a seller received before fees. */
     public long cumQuoteAmount()
     {
         return getLong(CUM_QUOTE_AMOUNT);
     }
 
-    /** @return amount that is still reserved for it. */
+    /** Returns the amount that is still held for the order. */
     public long heldAmount()
     {
         return getLong(HELD_AMOUNT);
     }
 
-    /** @param heldAmount amount that is still reserved for it. */
     public void heldAmount(final long heldAmount)
     {
         putLong(HELD_AMOUNT, heldAmount);
     }
 
-    /** @return handle of the balance that it pays from. */
+    /** Returns the handle of the balance that the order pays from. */
     public int payHandle()
     {
         return getInt(PAY_HANDLE);
     }
 
-    /** @return handle of the balance that it is paid into. */
+    /** Returns the handle of the balance that receives the order's proceeds. */
     public int receiveHandle()
     {
         return getInt(RECEIVE_HANDLE);
     }
 
     /**
-     * Add a fill to its totals. The book updates the open quantity.
+     * Adds a fill to the order's totals. The book updates the open quantity.
      *
-     * @param lots        filled quantity.
-     * @param quoteAmount paid or received.
-     * @param spentHold   reserved amount that the fill used up, refund included.
+     * @param spentHold held amount that the fill consumed, refund included.
      */
     public void onFill(final long lots, final long quoteAmount, final long spentHold)
     {
         putLong(CUM_LOTS, cumLots() + lots);
-        // Money that goes round can overflow this sum. It is only reported, so it stays at the highest value.
+        // The same funds can trade repeatedly and overflow this sum. It is only reported, so it saturates.
         final long cumQuoteAmount = cumQuoteAmount();
         putLong(CUM_QUOTE_AMOUNT,
             quoteAmount > Long.MAX_VALUE - cumQuoteAmount ? Long.MAX_VALUE : cumQuoteAmount + quoteAmount);
@@ -540,13 +518,10 @@ public final class Order extends MemoryRecord
     }
 
     /**
-     * Restore the progress of a new record from a snapshot.
+     * Restores the fill state of a new record from a snapshot.
      *
-     * @param leavesLots     open quantity.
-     * @param cumLots        filled quantity.
-     * @param cumQuoteAmount paid or received.
-     * @param shownLots      visible part of the open quantity.
-     * @param isTriggered    whether it has a stop price that was reached.
+     * @param shownLots displayed part of the open quantity.
+     * @param isTriggered whether it is a stop order that has triggered.
      */
     public void restore(
         final long leavesLots,
@@ -567,34 +542,23 @@ public final class Order extends MemoryRecord
         }
     }
 
-    /**
-     * Reduce its open quantity.
-     *
-     * @param lots           removed quantity.
-     * @param releasedAmount reserved amount that becomes available.
-     */
+    /** Reduces the open quantity and the hold. */
     public void onReduce(final long lots, final long releasedAmount)
     {
         leavesLots(leavesLots() - lots);
         heldAmount(heldAmount() - releasedAmount);
     }
 
-    /**
-     * Record a request that the order followed. An older request must not change the order any more.
-     *
-     * @param requestTimeNs time of the request by the client's clock.
-     */
+    /** Records the client's time of the latest applied request. Older requests must no longer move the order. */
     public void requestTimeNs(final long requestTimeNs)
     {
         putLong(REQUEST_TIME_NS, requestTimeNs);
     }
 
     /**
-     * Change its price. The order must not be in a book.
+     * Changes the price of an order that is not in a book.
      *
-     * @param priceTicks    new limit price.
-     * @param addedAmount   change of the reserved amount; negative when some of it becomes available.
-     * @param requestTimeNs time of the request by the client's clock.
+     * @param addedAmount change of the hold; negative when funds are released.
      */
     public void onMove(final long priceTicks, final long addedAmount, final long requestTimeNs)
     {
@@ -603,37 +567,36 @@ public final class Order extends MemoryRecord
         requestTimeNs(requestTimeNs);
     }
 
-    /** @return whether it can be looked up. That begins when it first rests in the book or waits for its stop price. */
+    /**
+     * Whether the order is in the open-order indexes, which it enters when it first rests or waits for its stop price.
+     */
     public boolean isListed()
     {
         return is(LISTED);
     }
 
-    /** @param isListed whether it can be looked up. */
     public void isListed(final boolean isListed)
     {
         set(LISTED, isListed);
     }
 
-    /** @return whether it was placed with others in an order list. */
+    /** Whether the order belongs to an OCO, OTO or OTOCO list. */
     public boolean isInList()
     {
         return is(IN_LIST);
     }
 
-    /** Record that it belongs to an order list. */
     public void joinList()
     {
         set(IN_LIST, true);
     }
 
-    /** @return whether it waits for the working order of its list. */
+    /** Whether the order waits for the working order of its list to fill. */
     public boolean isPending()
     {
         return is(PENDING);
     }
 
-    /** @param isPending whether it waits for the working order of its list. */
     public void isPending(final boolean isPending)
     {
         set(PENDING, isPending);
@@ -642,10 +605,8 @@ public final class Order extends MemoryRecord
     }
 
     /**
-     * Record how it ended. This overwrites {@link #payHandle}, which only an open order has.
-     *
-     * @param status FILLED, CANCELED or EXPIRED.
-     * @param reason why.
+     * Records the final status: FILLED, CANCELED or EXPIRED. This overwrites {@link #payHandle}, which only an open
+     * order needs.
      */
     public void onEnded(final OrderStatus status, final CloseReason reason)
     {
@@ -653,13 +614,11 @@ public final class Order extends MemoryRecord
         putInt(PAY_HANDLE, status.code() | reason.code() << 8);
     }
 
-    /** @return whether it has ended. */
     public boolean isEnded()
     {
         return is(ENDED);
     }
 
-    /** @return status. */
     public OrderStatus status()
     {
         return isEnded() ? OrderStatus.of(getInt(PAY_HANDLE) & 0xFF) :
@@ -667,71 +626,67 @@ public final class Order extends MemoryRecord
             0 == cumLots() ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
     }
 
-    /** @return why it ended, NONE while it is open or when it was filled. */
+    /** Returns why the order closed; NONE while it is open or if it was completely filled. */
     public CloseReason closeReason()
     {
         return isEnded() ? CloseReason.of(getInt(PAY_HANDLE) >>> 8) : CloseReason.NONE;
     }
 
-    /** @return the next order in time at its price. The last order links to its level. */
+    /** Returns the next order in time priority at this price. The last order links to its level. */
     public int next()
     {
         return getInt(NEXT);
     }
 
-    /** Sets its neighbours at its price. */
+    /** Sets the order's neighbours in its price level. */
     void link(final int previous, final int next)
     {
         putInt(PREVIOUS, previous);
         putInt(NEXT, next);
     }
 
-    /** The previous order at its price. The first order links to its level. */
+    /** Returns the previous order at this price. The first order links to its level. */
     int previous()
     {
         return getInt(PREVIOUS);
     }
 
-    /** @param next the next order in the same list. */
     public void next(final int next)
     {
         putInt(NEXT, next);
     }
 
-    /** @return the next order in the same bucket or chain by order id, or 0. */
+    /** Returns the next order in the same order id hash chain, or 0. */
     public int nextById()
     {
         return getInt(NEXT_BY_ID);
     }
 
-    /** @param next order, or 0. */
     public void nextById(final int next)
     {
         putInt(NEXT_BY_ID, next);
     }
 
     /**
-     * @return for an open order: its owner's open order with the next higher id, or 0. For an ended order: the next
-     *         order in its chain by client order id, or 0.
+     * For an open order, returns the account's open order with the next higher id. For a closed order, returns the next
+     * order in its client order id hash chain. 0 ends both.
      */
     public int nextOfAccount()
     {
         return getInt(NEXT_OF_ACCOUNT);
     }
 
-    /** @param next order, or 0. */
     public void nextOfAccount(final int next)
     {
         putInt(NEXT_OF_ACCOUNT, next);
     }
 
-    /** @return its owner's open order with the next lower id, or 0. */
+    /** Returns the account's open order with the next lower id, or 0. */
     public int previousOfAccount()
     {
         return getInt(PREVIOUS_OF_ACCOUNT);
     }
 
-    /** @param previous order, or 0. */
     public void previousOfAccount(final int previous)
     {
         putInt(PREVIOUS_OF_ACCOUNT, previous);

@@ -7,46 +7,32 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.book.BookMemory.ORDER_UNITS;
 
 /**
- * A ring of copies of ended orders. Copies are adjacent, so writing one causes no cache miss that anything waits for.
- * The whole address range is reserved at the start; the operating system adds pages as the ring fills.
+ * A ring buffer of copies of closed orders. Writes are sequential, so they do not stall on cache misses. The whole
+ * address range is reserved at the start; the operating system commits pages as the ring fills.
  */
 public final class OrderRing
 {
-    /** Most bytes of an order: two records. */
+    /** Maximum bytes per order: its record and an extension record. */
     public static final long RECORD_BYTES = 2L * Order.LENGTH;
 
     private final Order view;
     private final int capacity;
     private int secondRecord;
 
-    /**
-     * @param capacity      number of orders.
-     * @param ubs           accounts.
-     * @param referenceData instruments.
-     */
     public OrderRing(final int capacity, final UBSCore ubs, final ReferenceData referenceData)
     {
-        // All second records come after all first records, without gaps: few orders have one.
+        // Few orders have an extension record, so those are packed densely after all main records.
         view = new Order(new Memory(capacity * RECORD_BYTES), ubs, referenceData);
         this.capacity = capacity;
     }
 
-    /**
-     * @param index from 0, below the capacity.
-     * @return the order there, valid until the next call.
-     */
+    /** Returns the order at an index below the capacity. The flyweight is valid until the next call. */
     public Order at(final int index)
     {
         return view.at(index * ORDER_UNITS);
     }
 
-    /**
-     * Overwrite a place with a copy of an order.
-     *
-     * @param index from 0, below the capacity.
-     * @param order to copy.
-     * @return the copy, valid until the next call.
-     */
+    /** Overwrites the entry at an index with a copy of an order. Returns the copy, valid until the next call. */
     public Order put(final int index, final Order order)
     {
         int more = Order.NONE;

@@ -1,18 +1,16 @@
 package io.lockstep.core.book;
 
 /**
- * A hash table of open orders by order id. The lowest bits of the id select the bucket. Ids count up, so orders of
- * about the same age have adjacent buckets. The links of a bucket are fields of the orders' records. Only growth
- * allocates.
+ * An intrusive chained hash table of open orders by order id. The low bits of the id select the bucket. Ids are
+ * sequential, so orders of similar age have adjacent buckets. Only growth allocates.
  */
 public final class OrdersById
 {
     private final Order view;
-    /** At most half are used. An order in the way costs a cache miss, and a bucket only four bytes. */
+    /** The load factor stays at or below 0.5: a collision costs a cache miss, and a bucket only four bytes. */
     private int[] buckets = new int[16_384];
     private int size;
 
-    /** @param memory records of orders. */
     public OrdersById(final BookMemory memory)
     {
         view = memory.newView();
@@ -23,10 +21,7 @@ public final class OrdersById
         return (int)orderId & buckets.length - 1;
     }
 
-    /**
-     * @param orderId any value.
-     * @return the order, or 0.
-     */
+    /** Returns the open order with this id, or 0. */
     public int get(final long orderId)
     {
         int order = buckets[bucket(orderId)];
@@ -38,17 +33,14 @@ public final class OrdersById
     }
 
     /**
-     * Find an order without reading its record.
-     *
-     * @param orderId any value.
-     * @return an order, most likely this one, or 0.
+     * For prefetching: returns the head of the id's bucket, or 0, without reading a record. It may be another order.
      */
     public int peek(final long orderId)
     {
         return buckets[bucket(orderId)];
     }
 
-    /** @param order whose id is not in the table yet. */
+    /** Adds an order whose id is not in the table yet. */
     public void add(final Order order)
     {
         if (2 * size == buckets.length)
@@ -81,7 +73,7 @@ public final class OrdersById
         }
     }
 
-    /** @param order that is in the table. */
+    /** Removes an order that is in the table. */
     public void remove(final Order order)
     {
         final int bucket = bucket(order.orderId());

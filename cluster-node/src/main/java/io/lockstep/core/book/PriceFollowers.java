@@ -6,17 +6,18 @@ import io.lockstep.core.types.Quantities;
 import java.util.Arrays;
 
 /**
- * The orders of one instrument and one side that follow the price: sell orders its rises, buy orders its falls. Each is
- * triggered when the price comes back from the best price since it began to follow, by the order's own distance.
+ * The active trailing stops of one instrument and side. A sell stop tracks the highest price since it started trailing,
+ * and a buy stop the lowest. Each triggers when the price retraces from that best price by the order's trailing
+ * distance.
  * <p>
- * A trade costs the same however many orders follow. The orders are numbered as they begin, so the best prices since
- * then never improve from one order to the next. Those prices are kept once for all orders that share them. Orders with
- * the same distance queue by age, so only the first of each queue can be the next one.
+ * The cost of a trade does not grow with the number of orders. Orders are numbered as they start, so a newer order
+ * never has a better best price than an older one, and each best price is stored once for all orders that share it.
+ * Orders with the same distance queue by age, so only the head of each queue can trigger next.
  */
 final class PriceFollowers
 {
     private static final int NO_ORDER = Order.NONE;
-    /** Fields in the second record of an order: its number from 1, or 0, and who began before and after it. */
+    /** Fields in an order's extension record: its sequence number (0 when not trailing), and its neighbours by age. */
     private static final int NUMBER = SecondRecord.FOLLOWER;
     private static final int OLDER = NUMBER + 8;
     private static final int YOUNGER = NUMBER + 12;
@@ -25,19 +26,19 @@ final class PriceFollowers
     private final Memory records;
     private final Order order;
     private final Order neighbour;
-    /** Distances in basis points, ascending, with the ends of their queues. */
+    /** Trailing distances in basis points, ascending. The next arrays have the head and tail of each one's queue. */
     private int[] distances = new int[4];
     private int[] firsts = new int[4];
     private int[] lasts = new int[4];
     private int queueCount;
-    /** Best prices, from the oldest order's on. Each counts for the orders up to a number. */
+    /** Best prices, the oldest order's first. Each applies to the orders numbered up to its entry in upToNumber. */
     private long[] bestTicks = new long[8];
     private long[] upToNumber = new long[8];
     private int bestCount;
     private int oldest;
     private int newest;
     private long lastNumber;
-    /** No order is triggered before this price. It may be nearer than the nearest order's. */
+    /** A conservative bound: no order triggers before the price reaches this value. */
     private long nearestTicks;
 
     PriceFollowers(final boolean isSell, final BookMemory memory)
@@ -56,11 +57,11 @@ final class PriceFollowers
         nearestTicks = isSell ? 0 : Long.MAX_VALUE;
     }
 
-    /** The price at which an order is triggered, when the best price since it began to follow is this. */
+    /** Returns the trigger price of an order, given the best price since it started trailing. */
     static long triggerTicks(final boolean isSell, final long bestTicks, final int distanceBps)
     {
         final long ppm = (long)distanceBps * (Quantities.PPM / 10_000);
-        // Rounded so that the price must have come back the whole distance.
+        // Rounded up, so that the price must retrace the whole distance.
         final long distanceTicks = Quantities.shareRoundedUp(bestTicks, ppm);
         return isSell ? bestTicks - distanceTicks :
             distanceTicks > Long.MAX_VALUE - bestTicks ? Long.MAX_VALUE : bestTicks + distanceTicks;
@@ -76,7 +77,7 @@ final class PriceFollowers
         return NO_ORDER != waiting.more() && 0 != records.getLong(more(waiting) + NUMBER);
     }
 
-    /** Who began to follow after this one, or 0. */
+    /** Returns the order that started trailing next after this one, or 0. */
     int younger(final Order follower)
     {
         return records.getInt(more(follower) + YOUNGER);
@@ -92,7 +93,9 @@ final class PriceFollowers
         return oldest;
     }
 
-    /** Begins to follow the price. {@code lastTicks} is the last trade's, or NULL_VALUE before the first. */
+    /**
+     * Starts trailing for an order. {@code lastTicks} is the last trade price, or NULL_VALUE before the first trade.
+     */
     void add(final Order added, final long lastTicks)
     {
         records.putLong(more(added) + NUMBER, ++lastNumber);
@@ -220,7 +223,7 @@ final class PriceFollowers
         }
     }
 
-    /** The price of a trade. */
+    /** Updates the best prices with the price of a trade. */
     void onPrice(final long ticks)
     {
         if (NO_ORDER == oldest)
@@ -235,7 +238,7 @@ final class PriceFollowers
         }
     }
 
-    /** Forgets the prices that this one is as good as. */
+    /** Replaces all stored best prices that are no better than this price. */
     private void keepBest(final long ticks)
     {
         while (bestCount > 0 && !isBetter(bestTicks[bestCount - 1], ticks))
@@ -264,7 +267,7 @@ final class PriceFollowers
         upToNumber[bestCount++] = lastNumber;
     }
 
-    /** The best price since an order began to follow, or NULL_VALUE before the first trade. */
+    /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
     long bestTicks(final Order follower)
     {
         if (0 == bestCount)
@@ -276,8 +279,8 @@ final class PriceFollowers
     }
 
     /**
-     * The order to trigger at a price, or 0: of those with the smallest distance the oldest. When there is none, the
-     * nearest price is exact afterwards.
+     * Returns the order to trigger at this price: the oldest among those with the smallest distance. If there is none,
+     * returns 0 and makes {@link #nearestTicks} exact.
      */
     int firstReached(final long ticks)
     {
@@ -295,7 +298,7 @@ final class PriceFollowers
         return NO_ORDER;
     }
 
-    /** Adds an order of a snapshot, from the oldest on. */
+    /** Adds an order from a snapshot. Orders must arrive oldest first. */
     void restore(final Order restored, final long best)
     {
         add(restored, Quantities.NULL_VALUE);

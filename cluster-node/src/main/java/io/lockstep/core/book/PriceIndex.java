@@ -1,7 +1,8 @@
 package io.lockstep.core.book;
 
 /**
- * A radix tree that finds the pages of one side by key. A node has 64 children, one for each value of six bits.
+ * A radix tree that finds the price pages of one book side by key. A node has 64 children, one for each value of six
+ * bits.
  * <p>
  * A node exists only where keys differ (path compression). A look-up thus visits about log64(pages) nodes, however far
  * apart the prices are. One bit scan per node finds the neighbour of a new page. All keys of one side must have the
@@ -83,16 +84,13 @@ final class PriceIndex
         return shift + BITS >= Long.SIZE ? 0 : key >>> (shift + BITS);
     }
 
-    /** Shift of the highest six bits in which two different keys differ. */
+    /** Returns the shift of the highest six-bit digit in which two different keys differ. */
     private static int partingShift(final long key, final long other)
     {
         return (Long.SIZE - 1 - Long.numberOfLeadingZeros(key ^ other)) / BITS * BITS;
     }
 
-    /**
-     * @param key of a page.
-     * @return the page with the highest key at or below this one, or null.
-     */
+    /** Returns the page with the highest key at or below this one, or null. */
     PricePage floor(final long key)
     {
         Object below = null;
@@ -126,7 +124,7 @@ final class PriceIndex
         return (PricePage)at;
     }
 
-    /** @param page whose key is not in the tree yet. */
+    /** Inserts a page whose key is not in the tree yet. */
     void insert(final PricePage page)
     {
         final long key = page.key;
@@ -182,7 +180,7 @@ final class PriceIndex
         }
     }
 
-    /** @param key of a page in the tree. */
+    /** Removes the page with this key, which must be in the tree. */
     void remove(final long key)
     {
         Node node = null;

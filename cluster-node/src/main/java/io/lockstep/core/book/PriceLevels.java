@@ -26,19 +26,19 @@ final class PriceLevels
         view.at(level).create(level);
     }
 
-    /** The order that trades first. */
+    /** Returns the order with the highest time priority. */
     int first(final int level)
     {
         return neighbour.at(level).next();
     }
 
-    /** The order that trades last. */
+    /** Returns the order with the lowest time priority. */
     int last(final int level)
     {
         return neighbour.at(level).previous();
     }
 
-    /** Open quantity of its orders, hidden parts included. */
+    /** Returns the open quantity at a level, hidden iceberg quantity included. */
     long volumeLots(final int level)
     {
         return view.at(level).volumeLots();
@@ -56,7 +56,7 @@ final class PriceLevels
         link(order);
     }
 
-    /** Adds an order to the end of the level that the view shows. */
+    /** Appends an order to the level that {@link #view} is positioned on. */
     private void link(final Order order)
     {
         final int last = view.last();
@@ -70,7 +70,7 @@ final class PriceLevels
     {
         view.at(order.level()).add(-order.leavesLots());
         unlink(order);
-        // Only the level itself can be both neighbours of an order.
+        // An order's two neighbours are the same only when both are the level's sentinel.
         return order.next() == order.previous();
     }
 
@@ -82,7 +82,7 @@ final class PriceLevels
         neighbour.at(next).previous(previous);
     }
 
-    /** Moves an order behind all others. */
+    /** Moves an order to the back of its level. */
     void requeue(final Order order)
     {
         unlink(order);
@@ -90,7 +90,7 @@ final class PriceLevels
         link(order);
     }
 
-    /** What orders and levels have in common, so that a list can lead from one to the other. */
+    /** The two links that order records and level records both begin with, so that one list can hold both. */
     private static final class Links extends MemoryRecord
     {
         private static final int LENGTH = 8;

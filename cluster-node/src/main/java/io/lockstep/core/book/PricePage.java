@@ -9,9 +9,9 @@ final class PricePage
     static final int LEVEL_BITS = 5;
     static final int LEVELS = 1 << LEVEL_BITS;
 
-    /** Place of the first of its levels. */
+    /** Record reference of the first of the page's consecutive levels. */
     final int levels;
-    /** Keys of its levels without their lowest bits. */
+    /** The high bits that the keys of all the page's levels share. */
     long key;
     /** One bit for each level, set when the level has orders. */
     int inUse;

@@ -5,7 +5,7 @@ import io.lockstep.core.types.RequestId;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/** Reads and writes the second record of an order, which holds its rare fields. Stateless. */
+/** Reads and writes an order's extension record, which holds the rarely used fields. Stateless. */
 final class SecondRecord
 {
     static final int ID_WORD_1 = 0;
@@ -18,7 +18,7 @@ final class SecondRecord
     static final int DISPLAY_LOTS = 48;
     static final int HIDDEN_LOTS = 56;
     static final int EXPIRE_TIME_NS = 64;
-    /** From here on {@link PriceFollowers} has fields of its own. */
+    /** Start of the 16 bytes that {@link PriceFollowers} uses. */
     static final int FOLLOWER = 72;
     static final int TRAILING_BPS = 88;
 

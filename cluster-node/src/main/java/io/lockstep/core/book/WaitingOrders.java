@@ -5,10 +5,10 @@ import io.lockstep.core.instrument.PriceListener;
 import io.lockstep.core.types.Side;
 
 /**
- * The orders of one instrument that wait for their stop prices. They are sorted by stop price, then by age. Those that
- * follow the price are apart.
+ * The orders of one instrument that wait outside the order book: untriggered stops, sorted by stop price and age;
+ * trailing stops; and pending orders that are due for activation.
  * <p>
- * The instrument knows the nearest stop prices, so a trade can check them without reading this class.
+ * The instrument caches the nearest stop prices, so a trade can check them without reading this class.
  */
 public final class WaitingOrders implements PriceListener
 {
@@ -16,18 +16,14 @@ public final class WaitingOrders implements PriceListener
     private final BookSide falling;
     private final Instrument instrument;
     private final BookMemory memory;
-    /** Null until an order follows the price. */
+    /** Null until the instrument's first trailing stop starts trailing. */
     private PriceFollowers buyFollowers;
     private PriceFollowers sellFollowers;
-    /** Pending orders whose working orders were filled, one of each list. The first is placed next. */
+    /** Queue of the lists whose working order has filled, each represented by its first pending order. */
     private int firstDue = Order.NONE;
     private int lastDue = Order.NONE;
     private final Order neighbour;
 
-    /**
-     * @param instrument of the orders.
-     * @param memory     records of orders and levels.
-     */
     public WaitingOrders(final Instrument instrument, final BookMemory memory)
     {
         this.instrument = instrument;
@@ -37,18 +33,13 @@ public final class WaitingOrders implements PriceListener
         falling = new BookSide(Side.BUY, memory);
     }
 
-    /**
-     * Add an order behind all others at its stop price.
-     *
-     * @param order with a stop price.
-     */
+    /** Adds a stop order behind all others with the same stop price. */
     public void add(final Order order)
     {
         side(order).add(order, order.stopPriceTicks());
         tellNearest();
     }
 
-    /** @param order that waits here. */
     public void remove(final Order order)
     {
         if (order.isPending())
@@ -90,11 +81,7 @@ public final class WaitingOrders implements PriceListener
         }
     }
 
-    /**
-     * Let the pending orders of a list be placed next, after those of other lists that are due.
-     *
-     * @param order first pending order of the list.
-     */
+    /** Queues a list for activation, given its first pending order. */
     public void due(final Order order)
     {
         if (Order.NONE == firstDue)
@@ -110,17 +97,13 @@ public final class WaitingOrders implements PriceListener
         tellNearest();
     }
 
-    /** @return the pending order that is placed next, or 0. {@link Order#next} leads to the others that are due. */
+    /** Returns the pending order to activate next, or 0. {@link Order#next} leads to the rest of the queue. */
     public int firstDue()
     {
         return firstDue;
     }
 
-    /**
-     * Let an order follow the price from the last trade on.
-     *
-     * @param order that is not here, or was removed.
-     */
+    /** Starts trailing from the last trade price, for an order that is not in this book. */
     public void follow(final Order order)
     {
         openFollowers();
@@ -129,10 +112,9 @@ public final class WaitingOrders implements PriceListener
     }
 
     /**
-     * Let an order of a snapshot follow the price again. Call it from the oldest of a side on.
+     * Restores an active trailing stop from a snapshot. The orders of a side must arrive oldest first.
      *
-     * @param order     that is not here.
-     * @param bestTicks the best price since it began to follow, or NULL_VALUE.
+     * @param bestTicks best price since the order started trailing, or NULL_VALUE.
      */
     public void restoreFollower(final Order order, final long bestTicks)
     {
@@ -141,10 +123,7 @@ public final class WaitingOrders implements PriceListener
         tellNearest();
     }
 
-    /**
-     * @param order that waits here.
-     * @return whether it follows the price.
-     */
+    /** Whether an order in this book has started trailing. */
     public boolean isFollowing(final Order order)
     {
         return null != buyFollowers && followers(order.side()).has(order);
@@ -173,28 +152,19 @@ public final class WaitingOrders implements PriceListener
         tellNearest();
     }
 
-    /**
-     * @param side of orders that follow the price.
-     * @return the one that began first, or 0.
-     */
+    /** Returns the oldest active trailing stop of a side, or 0. */
     public int firstFollower(final Side side)
     {
         return null == buyFollowers ? Order.NONE : followers(side).oldest();
     }
 
-    /**
-     * @param order that follows the price.
-     * @return the next one of its side that began to, or 0.
-     */
+    /** Returns the next younger active trailing stop of the same side, or 0. */
     public int nextFollower(final Order order)
     {
         return followers(order.side()).younger(order);
     }
 
-    /**
-     * @param order that follows the price.
-     * @return the best price since it began to, or NULL_VALUE before the first trade.
-     */
+    /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
     public long bestTicks(final Order order)
     {
         return followers(order.side()).bestTicks(order);
@@ -209,7 +179,7 @@ public final class WaitingOrders implements PriceListener
     {
         if (Order.NONE != firstDue)
         {
-            // Whatever the price, it has reached this one.
+            // A rising stop price of 0 is always reached, which makes the engine activate the due orders.
             instrument.nearestStops(0, Long.MAX_VALUE);
             return;
         }
@@ -228,8 +198,8 @@ public final class WaitingOrders implements PriceListener
     }
 
     /**
-     * @return the order to trigger first, or 0. Call it while {@link Instrument#isStopReached()}: an order that follows
-     *         the price may turn out to be further away than that said.
+     * Returns the order to trigger or activate next. Call it while {@link Instrument#isStopReached()} is true. It may
+     * still return 0, because the cached price of the nearest trailing stop is only a bound.
      */
     public int firstReached()
     {
@@ -253,9 +223,8 @@ public final class WaitingOrders implements PriceListener
     }
 
     /**
-     * @return the order with the lowest stop price that waits for a rise. Without one, the order with the highest stop
-     *         price that waits for a fall, then the oldest buy order and the oldest sell order that follow the price,
-     *         then a pending order that is due, or 0.
+     * Returns the first order in this sequence, or 0: stops that trigger on a rise, lowest price first; stops that
+     * trigger on a fall, highest price first; trailing buys, then trailing sells, oldest first; due pending orders.
      */
     public int first()
     {
@@ -268,13 +237,13 @@ public final class WaitingOrders implements PriceListener
         return Order.NONE == follower ? firstDue : follower;
     }
 
-    /** @return orders that wait for a rise. */
+    /** Returns the stops that trigger on a rising price. */
     public BookSide rising()
     {
         return rising;
     }
 
-    /** @return orders that wait for a fall. */
+    /** Returns the stops that trigger on a falling price. */
     public BookSide falling()
     {
         return falling;

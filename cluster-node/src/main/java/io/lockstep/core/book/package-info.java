@@ -1,4 +1,2 @@
-/**
- * Order books, orders that wait for a stop price, and the records of both. Nothing here changes a balance.
- */
+/** Order books, stop order books and their off-heap records. Nothing here changes a balance. */
 package io.lockstep.core.book;

@@ -7,14 +7,15 @@ import org.agrona.collections.Long2LongHashMap;
 import java.util.Arrays;
 
 /**
- * Fee rates by the fee group of an account.
+ * Maker and taker fee rates by fee group, in parts per million.
  * <p>
- * The group's rates in the instrument come first, then its rates {@link #EVERYWHERE}, then the instrument's own. Group
- * 0 always pays the instrument's own. Iteration follows the sorted keys, so it has the same order on every node.
+ * A look-up tries the group's rates for the instrument, then the group's default ({@link #EVERYWHERE}), then the
+ * instrument's own rates. Group 0 always pays the instrument's own rates and has no entries. Iteration follows the
+ * sorted keys, so it has the same order on every node.
  */
 public final class FeeTable
 {
-    /** Stands in place of an instrument id for the rates of a group in all other instruments. */
+    /** Sentinel instrument id: a group's default rates, for instruments in which it has no others. */
     public static final int EVERYWHERE = 0;
 
     /** No packed pair of rates equals this, because a taker rate is never negative. */
@@ -30,32 +31,19 @@ public final class FeeTable
         this.maxSize = maxSize;
     }
 
-    /**
-     * @param makerFeePpm millionths.
-     * @param takerFeePpm millionths.
-     * @return whether both are within bounds and no rebate exceeds the taker's fee.
-     */
+    /** Whether both rates are within bounds and the maker's rebate does not exceed the taker's fee. */
     public static boolean areRates(final int makerFeePpm, final int takerFeePpm)
     {
         return makerFeePpm >= -ExchangeLimits.MAX_FEE_PPM && makerFeePpm <= ExchangeLimits.MAX_FEE_PPM &&
             takerFeePpm >= 0 && takerFeePpm <= ExchangeLimits.MAX_FEE_PPM && makerFeePpm + takerFeePpm >= 0;
     }
 
-    /**
-     * @param instrument traded.
-     * @param feeGroupId of the account.
-     * @return millionths; negative is a rebate.
-     */
+    /** Returns the effective maker rate; negative for a rebate. */
     public int makerFeePpm(final Instrument instrument, final int feeGroupId)
     {
         return 0 == feeGroupId ? instrument.makerFeePpm() : maker(inForce(instrument, feeGroupId));
     }
 
-    /**
-     * @param instrument traded.
-     * @param feeGroupId of the account.
-     * @return millionths.
-     */
     public int takerFeePpm(final Instrument instrument, final int feeGroupId)
     {
         return 0 == feeGroupId ? instrument.takerFeePpm() : taker(inForce(instrument, feeGroupId));
@@ -72,34 +60,21 @@ public final class FeeTable
         return NO_RATES != everywhere ? everywhere : pack(instrument.makerFeePpm(), instrument.takerFeePpm());
     }
 
-    /**
-     * @param feeGroupId   from 1.
-     * @param instrumentId of an instrument, or {@link #EVERYWHERE}.
-     * @param makerFeePpm  millionths.
-     * @param takerFeePpm  millionths.
-     * @return whether exactly these rates are set under this id. Rates that apply from elsewhere do not count.
-     */
+    /** Whether exactly these rates are stored for this group and instrument id. Fallback rates do not count. */
     public boolean isSet(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
         return pack(makerFeePpm, takerFeePpm) == ratesByKey.get(key(feeGroupId, instrumentId));
     }
 
-    /**
-     * @param feeGroupId   from 1.
-     * @param instrumentId of an instrument, or {@link #EVERYWHERE}.
-     * @return whether rates can be set there.
-     */
+    /** Whether {@link #set} would fit: the table has room, or the entry exists. */
     public boolean hasRoom(final int feeGroupId, final int instrumentId)
     {
         return size < maxSize || NO_RATES != ratesByKey.get(key(feeGroupId, instrumentId));
     }
 
     /**
-     * @param feeGroupId   from 1.
-     * @param instrumentId of an instrument, or {@link #EVERYWHERE}.
-     * @param makerFeePpm  millionths. {@link #areRates} must allow both.
-     * @param takerFeePpm  millionths.
+     * Sets the rates of a group from 1, in one instrument or {@link #EVERYWHERE}. {@link #areRates} must allow them.
      */
     public void set(final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
@@ -124,43 +99,28 @@ public final class FeeTable
         size++;
     }
 
-    /** @return number of rates. */
     public int size()
     {
         return size;
     }
 
-    /**
-     * @param place from 0, sorted by group, then by instrument id.
-     * @return group of these rates.
-     */
+    /** Returns the group of the entry at an index. Entries are sorted by group, then by instrument id. */
     public int feeGroupId(final int place)
     {
         return (int)(keys[place] >>> 32);
     }
 
-    /**
-     * @param place from 0.
-     * @return instrument of these rates, or {@link #EVERYWHERE}.
-     */
+    /** Returns the instrument id of the entry at an index, or {@link #EVERYWHERE}. */
     public int instrumentId(final int place)
     {
         return (int)keys[place];
     }
 
-    /**
-     * @param place from 0.
-     * @return millionths.
-     */
     public int makerFeePpm(final int place)
     {
         return maker(ratesByKey.get(keys[place]));
     }
 
-    /**
-     * @param place from 0.
-     * @return millionths.
-     */
     public int takerFeePpm(final int place)
     {
         return taker(ratesByKey.get(keys[place]));

@@ -65,103 +65,86 @@ public final class Instrument
         }
     }
 
-    /** @return the definition that it was created from. Its status and fees may have changed since. */
+    /** Returns the definition at creation. The status and fees may have changed since. */
     public InstrumentDefinition definition()
     {
         return definition;
     }
 
-    /** @return id, from 1. */
     public int instrumentId()
     {
         return instrumentId;
     }
 
-    /** @return asset that is traded. */
     public int baseAssetId()
     {
         return baseAssetId;
     }
 
-    /** @return asset that prices are in. */
     public int quoteAssetId()
     {
         return quoteAssetId;
     }
 
-    /**
-     * @param side of an order.
-     * @return asset that the order pays with, and holds.
-     */
+    /** Returns the asset that an order of this side holds and pays with. */
     public int payAssetId(final Side side)
     {
         return Side.BUY == side ? quoteAssetId : baseAssetId;
     }
 
-    /**
-     * @param side of an order.
-     * @return asset that the order is paid in.
-     */
+    /** Returns the asset that an order of this side receives. */
     public int receiveAssetId(final Side side)
     {
         return Side.BUY == side ? baseAssetId : quoteAssetId;
     }
 
-    /**
-     * Set the balances that receive its fees.
-     *
-     * @param baseHandle  handle of the balance that buyers' fees are paid into.
-     * @param quoteHandle handle of the balance that sellers' fees are paid into.
-     */
+    /** Sets the revenue account's balances that receive buyers' fees (base) and sellers' fees (quote). */
     public void revenueHandles(final int baseHandle, final int quoteHandle)
     {
         revenueBaseHandle = baseHandle;
         revenueQuoteHandle = quoteHandle;
     }
 
-    /** @return handle of the balance that buyers' fees are paid into. */
+    /** Returns the handle of the balance that receives buyers' fees. */
     public int revenueBaseHandle()
     {
         return revenueBaseHandle;
     }
 
-    /** @return handle of the balance that sellers' fees are paid into. */
+    /** Returns the handle of the balance that receives sellers' fees. */
     public int revenueQuoteHandle()
     {
         return revenueQuoteHandle;
     }
 
-    /** @return price step, mantissa. */
+    /** Returns the price step as a mantissa. */
     public long tickSize()
     {
         return tickSize;
     }
 
-    /** @return quantity step, mantissa. */
+    /** Returns the quantity step as a mantissa. */
     public long lotSize()
     {
         return lotSize;
     }
 
-    /** @return what it allows now. */
     public InstrumentStatus status()
     {
         return status;
     }
 
-    /** @param status new status. */
     public void status(final InstrumentStatus status)
     {
         this.status = status;
     }
 
-    /** @return its own maker rate in millionths; negative is a rebate. {@link FeeTable} has the rates of fee groups. */
+    /** Returns the instrument's own maker rate; negative for a rebate. {@link FeeTable} has the rates of fee groups. */
     public int makerFeePpm()
     {
         return makerFeePpm;
     }
 
-    /** @return its own taker rate in millionths. */
     public int takerFeePpm()
     {
         return takerFeePpm;
@@ -173,69 +156,67 @@ public final class Instrument
         this.takerFeePpm = takerFeePpm;
     }
 
-    /** @return minor quote units of one lot at a price of one tick. */
+    /** Returns the value of one lot at a price of one tick, in minor units of the quote asset. */
     public long quotePerTickLot()
     {
         return quotePerTickLot;
     }
 
-    /** @return minor base units of one lot. */
+    /** Returns the size of one lot in minor units of the base asset. */
     public long basePerLot()
     {
         return basePerLot;
     }
 
-    /** @return lowest price of an order. */
     public long minPriceTicks()
     {
         return minPriceTicks;
     }
 
-    /** @return highest price of an order. */
     public long maxPriceTicks()
     {
         return maxPriceTicks;
     }
 
-    /** @return smallest order. */
     public long minQuantityLots()
     {
         return minQuantityLots;
     }
 
-    /** @return largest order. */
     public long maxQuantityLots()
     {
         return maxQuantityLots;
     }
 
-    /** @return lowest price the band allows now. */
+    /** Returns the lowest price that the price band currently allows. */
     public long lowestBandTicks()
     {
         return lowestBandTicks;
     }
 
-    /** @return highest price the band allows now. */
+    /** Returns the highest price that the price band currently allows. */
     public long highestBandTicks()
     {
         return highestBandTicks;
     }
 
-    /** @return price of the last trade, NULL_VALUE before the first. */
+    /** Returns the last trade price, NULL_VALUE before the first trade. */
     public long lastTradePriceTicks()
     {
         return hasTraded ? anchorPriceTicks : Quantities.NULL_VALUE;
     }
 
-    /** @return price of the last trade. Before the first trade it is the reference price, or NULL_VALUE without one. */
+    /** Returns the last trade price. Before the first trade, returns the reference price, or NULL_VALUE without one. */
     public long anchorPriceTicks()
     {
         return 0 == anchorPriceTicks ? Quantities.NULL_VALUE : anchorPriceTicks;
     }
 
     /**
-     * @param lowestRisingTicks   lowest stop price of an order that waits for a rise; Long.MAX_VALUE for none.
-     * @param highestFallingTicks highest stop price of an order that waits for a fall; 0 for none.
+     * Caches the nearest stop prices for {@link #isStopReached}.
+     *
+     * @param lowestRisingTicks lowest stop that triggers on a rise; Long.MAX_VALUE for none.
+     * @param highestFallingTicks highest stop that triggers on a fall; 0 for none.
      */
     public void nearestStops(final long lowestRisingTicks, final long highestFallingTicks)
     {
@@ -243,24 +224,19 @@ public final class Instrument
         highestFallingStopTicks = highestFallingTicks;
     }
 
-    /** @param priceListener to tell every change of the last price from now on. */
     public void priceListener(final PriceListener priceListener)
     {
         this.priceListener = priceListener;
     }
 
-    /** @return whether the last trade price has reached the stop price of an order that waits. */
+    /** Whether the last trade price has reached the stop price of an untriggered order. */
     public boolean isStopReached()
     {
         return hasTraded &&
             (anchorPriceTicks >= lowestRisingStopTicks || anchorPriceTicks <= highestFallingStopTicks);
     }
 
-    /**
-     * Record the price of a trade and move the price band to it.
-     *
-     * @param priceTicks of the trade.
-     */
+    /** Records a trade price and centres the price band on it. */
     public void onTrade(final long priceTicks)
     {
         if (priceTicks != anchorPriceTicks || !hasTraded)
@@ -284,7 +260,7 @@ public final class Instrument
         }
         else
         {
-            // At least one tick. A price of a few ticks would otherwise get a band without width and never move again.
+            // At least one tick: otherwise a price of a few ticks would get a band of zero width and never move again.
             final long distanceTicks = Math.max(1,
                 Quantities.shareRoundedDown(priceTicks, definition.priceBandBps() * (Quantities.PPM / 10_000)));
             lowestBandTicks = Math.max(minPriceTicks, priceTicks - distanceTicks);
@@ -293,19 +269,11 @@ public final class Instrument
         }
     }
 
-    /**
-     * @param priceTicks price in ticks.
-     * @return its mantissa on the wire.
-     */
     public long price(final long priceTicks)
     {
         return priceTicks * tickSize;
     }
 
-    /**
-     * @param quantityLots quantity in lots.
-     * @return its mantissa on the wire.
-     */
     public long quantity(final long quantityLots)
     {
         return quantityLots * lotSize;

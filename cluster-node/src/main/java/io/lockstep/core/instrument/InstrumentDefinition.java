@@ -4,29 +4,29 @@ import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.InstrumentStatus;
 
 /**
- * An instrument as an administrator describes it. {@link ReferenceData#checkInstrument} checks the values. Prices and
+ * An instrument as an administrator defines it. {@link ReferenceData#checkInstrument} validates the values. Prices and
  * quantities are mantissas at the given scales. Amounts are minor units of the quote asset.
  *
- * @param instrumentId   from 1.
- * @param symbol         unique among instruments.
- * @param baseAssetId    what is traded.
- * @param quoteAssetId   what prices are in.
- * @param priceScale     decimals of a price, 0 to 18.
- * @param quantityScale  decimals of a quantity, 0 to 18, at most the base asset's.
- * @param tickSize       smallest price step, positive.
- * @param minPrice       lowest price, a multiple of the tick.
- * @param maxPrice       highest price, a multiple of the tick.
- * @param lotSize        smallest quantity step, positive.
- * @param minQuantity    smallest order, a multiple of the lot.
- * @param maxQuantity    largest order, a multiple of the lot.
- * @param minNotional    smallest price × quantity, from 0.
- * @param maxNotional    largest price × quantity.
- * @param referencePrice anchors the price band until the first trade; NULL_VALUE for none.
- * @param maxOpenOrders  per account in this instrument, from 1.
- * @param makerFeePpm    millionths; negative is a rebate.
- * @param takerFeePpm    millionths, at least the rebate.
- * @param priceBandBps   hundredths of a percent around the anchor; 0 for no band.
- * @param status         that it starts in.
+ * @param instrumentId from 1.
+ * @param symbol unique among instruments.
+ * @param baseAssetId the traded asset.
+ * @param quoteAssetId the asset that prices are quoted in.
+ * @param priceScale decimals of a price, 0 to 18.
+ * @param quantityScale decimals of a quantity, 0 to 18, at most the base asset's.
+ * @param tickSize smallest price step, positive.
+ * @param minPrice a multiple of the tick size.
+ * @param maxPrice a multiple of the tick size.
+ * @param lotSize smallest quantity step, positive.
+ * @param minQuantity a multiple of the lot size.
+ * @param maxQuantity a multiple of the lot size.
+ * @param minNotional smallest price × quantity, from 0.
+ * @param maxNotional largest price × quantity.
+ * @param referencePrice centre of the price band until the first trade; NULL_VALUE for none.
+ * @param maxOpenOrders per account in this instrument, from 1.
+ * @param makerFeePpm parts per million; negative for a rebate.
+ * @param takerFeePpm parts per million, at least the rebate.
+ * @param priceBandBps basis points on either side of the last trade price; 0 for no band.
+ * @param status initial status.
  */
 public record InstrumentDefinition(
     int instrumentId,

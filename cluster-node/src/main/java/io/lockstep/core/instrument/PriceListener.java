@@ -1,10 +1,7 @@
 package io.lockstep.core.instrument;
 
-/**
- * Hears every change of an instrument's last price.
- */
+/** Notified of every change of an instrument's last trade price. */
 public interface PriceListener
 {
-    /** @param priceTicks of the trade. */
     void onPrice(long priceTicks);
 }

@@ -20,49 +20,37 @@ public final class ReferenceData
     private int assetIdLimit = 1;
     private int instrumentIdLimit = 1;
 
-    /**
-     * @param assetId any value.
-     * @return the asset, or null.
-     */
+    /** Returns the asset, or null for any unknown id. */
     public Asset asset(final int assetId)
     {
         return assetId > 0 && assetId < assets.length ? assets[assetId] : null;
     }
 
-    /**
-     * @param instrumentId any value.
-     * @return the instrument, or null.
-     */
+    /** Returns the instrument, or null for any unknown id. */
     public Instrument instrument(final int instrumentId)
     {
         return instrumentId > 0 && instrumentId < instruments.length ? instruments[instrumentId] : null;
     }
 
-    /**
-     * @param instrumentId of an instrument that exists.
-     * @return the instrument.
-     */
+    /** Returns an instrument that must exist, without a range check. */
     public Instrument knownInstrument(final int instrumentId)
     {
         return instruments[instrumentId];
     }
 
-    /** @return one more than the highest asset id. */
+    /** Returns one more than the highest asset id. */
     public int assetIdLimit()
     {
         return assetIdLimit;
     }
 
-    /** @return one more than the highest instrument id. */
+    /** Returns one more than the highest instrument id. */
     public int instrumentIdLimit()
     {
         return instrumentIdLimit;
     }
 
-    /**
-     * @param asset that is to be created.
-     * @return NONE, or why it cannot be created.
-     */
+    /** Returns NONE, or the reason why the asset cannot be created. */
     public RejectCode checkAsset(final Asset asset)
     {
         final int assetId = asset.assetId();
@@ -85,7 +73,7 @@ public final class ReferenceData
         return RejectCode.NONE;
     }
 
-    /** @param asset that {@link #checkAsset} accepted. */
+    /** Adds an asset that {@link #checkAsset} accepted. */
     public void add(final Asset asset)
     {
         if (asset.assetId() >= assets.length)
@@ -96,10 +84,7 @@ public final class ReferenceData
         assetIdLimit = Math.max(assetIdLimit, asset.assetId() + 1);
     }
 
-    /**
-     * @param definition of an instrument that is to be created.
-     * @return NONE, or why it cannot be created.
-     */
+    /** Returns NONE, or the reason why the instrument cannot be created. */
     public RejectCode checkInstrument(final InstrumentDefinition definition)
     {
         final int instrumentId = definition.instrumentId();
@@ -120,10 +105,7 @@ public final class ReferenceData
             RejectCode.NONE : RejectCode.INVALID_REFERENCE_DATA;
     }
 
-    /**
-     * @param definition that {@link #checkInstrument} accepted.
-     * @return the new instrument.
-     */
+    /** Adds an instrument that {@link #checkInstrument} accepted. */
     public Instrument add(final InstrumentDefinition definition)
     {
         final int instrumentId = definition.instrumentId();
@@ -138,17 +120,13 @@ public final class ReferenceData
         return instrument;
     }
 
-    /** @return the rates of fee groups. */
     public FeeTable fees()
     {
         return fees;
     }
 
     /**
-     * @param feeGroupId   group, or 0 for the instrument's own rates.
-     * @param instrumentId of an instrument. Groups from 1 may also use {@link FeeTable#EVERYWHERE}.
-     * @param makerFeePpm  millionths.
-     * @param takerFeePpm  millionths.
+     * Sets fee rates. Group 0 stands for the instrument's own rates; other groups may use {@link FeeTable#EVERYWHERE}.
      */
     public void setFees(final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
@@ -196,7 +174,7 @@ public final class ReferenceData
         return step > 0 && min > 0 && max >= min && min % step == 0 && max % step == 0;
     }
 
-    /** tick × lot × 10^(quoteScale − priceScale − quantityScale), or 0 unless that is a positive whole long. */
+    /** Returns tick × lot × 10^(quoteScale − priceScale − quantityScale), or 0 unless that is a positive whole long. */
     private long quotePerTickLot(final InstrumentDefinition d)
     {
         final long product = Quantities.multiply(d.tickSize(), d.lotSize());

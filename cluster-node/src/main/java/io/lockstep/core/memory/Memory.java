@@ -8,17 +8,20 @@ import java.lang.ref.Cleaner;
 import java.util.Arrays;
 
 /**
- * A block of memory outside of the heap. The garbage collector never scans it, and its records have no object headers.
+ * A growable block of off-heap memory. The garbage collector never scans it, and its records have no object headers.
  * <p>
- * New memory is not zeroed. Offsets are checked unless {@code agrona.disable.bounds.checks} is set. The block is freed
- * when this object is garbage collected. Single-threaded.
+ * New memory is not zeroed. Offsets and lengths are in bytes, and are bounds-checked unless {@code
+ * agrona.disable.bounds.checks} is set. The block is freed when this object is garbage collected. Single-threaded.
  */
 public final class Memory
 {
     static final boolean IS_CHECKED = UnsafeBuffer.SHOULD_BOUNDS_CHECK;
     /** Two cache lines, because processors prefetch lines in pairs. No record is longer. */
     static final int ALIGNMENT = 128;
-    /** Tests set this. The C library mostly leaves zeros in new memory, which hide a field that nobody wrote. */
+    /**
+     * Tests fill new memory with a pattern, because the zeros that malloc usually returns would hide an unwritten
+     * field.
+     */
     private static final boolean IS_POISONED = Boolean.getBoolean("lockstep.memory.poison");
     private static final long MAX_POISONED_LENGTH = 1 << 20;
     private static final byte POISON = (byte)0xA5;
@@ -31,18 +34,13 @@ public final class Memory
     /** A power of two. */
     private long length;
 
-    /** @param initialLength in bytes, positive. */
     public Memory(final long initialLength)
     {
         CLEANER.register(this, allocation);
         resize(initialLength);
     }
 
-    /**
-     * Grow to at least this length. The length doubles, so growth is rare.
-     *
-     * @param neededLength in bytes.
-     */
+    /** Grows the block to at least this length. The length doubles, so growth is rare. */
     public void ensure(final long neededLength)
     {
         if (neededLength > length)
@@ -55,7 +53,7 @@ public final class Memory
     {
         final long newLength = Math.max(Long.BYTES, Long.highestOneBit(neededLength - 1) << 1);
         final long oldShift = address - allocation.start;
-        // The C library remaps the pages of a large block and does not copy them.
+        // realloc remaps the pages of a large block instead of copying them.
         allocation.start = UnsafeApi.reallocateMemory(allocation.start, newLength + 2 * ALIGNMENT);
         address = allocation.start + ALIGNMENT - 1 & -ALIGNMENT;
         if (length > 0 && address - allocation.start != oldShift)
@@ -73,7 +71,7 @@ public final class Memory
         }
     }
 
-    /** Views hold addresses, which change when the memory grows. So each one is told, for as long as this exists. */
+    /** Registers a flyweight for the life of this block. It holds a raw address, which must be updated after growth. */
     void attach(final MemoryRecord view)
     {
         if (viewCount == views.length)
@@ -84,18 +82,14 @@ public final class Memory
         view.onResized(address, length);
     }
 
-    /**
-     * Fill all of it with zeros.
-     *
-     * @return this.
-     */
+    /** Fills the whole block with zeros. */
     public Memory clear()
     {
         UnsafeApi.setMemory(address, length, (byte)0);
         return this;
     }
 
-    /** Refuses a range that is not within this memory. */
+    /** Throws if a range is out of bounds. */
     private void check(final long offset, final int bytes)
     {
         if (IS_CHECKED && (offset < 0 || offset > length - bytes))
@@ -109,54 +103,30 @@ public final class Memory
         throw new InvariantViolation("offset " + offset + " is outside of " + length + " bytes");
     }
 
-    /**
-     * @param offset in bytes.
-     * @return the eight bytes there.
-     */
     public long getLong(final long offset)
     {
         check(offset, Long.BYTES);
         return UnsafeApi.getLong(address + offset);
     }
 
-    /**
-     * @param offset in bytes.
-     * @param value  to put there.
-     */
     public void putLong(final long offset, final long value)
     {
         check(offset, Long.BYTES);
         UnsafeApi.putLong(address + offset, value);
     }
 
-    /**
-     * @param offset in bytes.
-     * @return the four bytes there.
-     */
     public int getInt(final long offset)
     {
         check(offset, Integer.BYTES);
         return UnsafeApi.getInt(address + offset);
     }
 
-    /**
-     * @param offset in bytes.
-     * @param value  to put there.
-     */
     public void putInt(final long offset, final int value)
     {
         check(offset, Integer.BYTES);
         UnsafeApi.putInt(address + offset, value);
     }
 
-    /**
-     * Copy to other memory.
-     *
-     * @param from   offset here, in bytes.
-     * @param target other memory.
-     * @param to     offset there, in bytes.
-     * @param bytes  to copy.
-     */
     public void copyTo(final long from, final Memory target, final long to, final int bytes)
     {
         check(from, bytes);

@@ -4,28 +4,24 @@ import io.lockstep.core.types.Invariants;
 import org.agrona.UnsafeApi;
 
 /**
- * A view of one record in a {@link Memory}. The view holds the record's address, so reading a field is one instruction.
+ * A flyweight over one record in a {@link Memory}. It holds the record's raw address, so reading a field is one
+ * instruction.
  * <p>
- * {@link #moveTo} checks that the record begins within the memory, and its fields need no check of their own. The
- * memory has room for one more record behind its end.
+ * Only {@link #moveTo} checks bounds: the record must start inside the block, which is padded by one record. A field
+ * offset must lie within the record.
  * <p>
- * A view lives as long as its memory. Make views once, and move them.
+ * A flyweight stays registered as long as its block lives, so create it once and move it.
  */
 public abstract class MemoryRecord
 {
     private static final int CACHE_LINE_LENGTH = 64;
 
-    /** Memory that holds the record. */
     protected final Memory memory;
     private long address;
     private long start;
-    /** The bits that no offset within the memory has. */
+    /** Mask of the bits that are zero in every valid offset. */
     private long outside;
 
-    /**
-     * @param memory with records.
-     * @param length of a record in bytes.
-     */
     protected MemoryRecord(final Memory memory, final int length)
     {
         Invariants.require(length <= Memory.ALIGNMENT, "what lies behind the memory is longer than a record");
@@ -33,7 +29,7 @@ public abstract class MemoryRecord
         memory.attach(this);
     }
 
-    /** The view goes on to show the same record. */
+    /** Keeps the flyweight on the same record after the block has moved. */
     final void onResized(final long newStart, final long length)
     {
         address += newStart - start;
@@ -41,11 +37,7 @@ public abstract class MemoryRecord
         outside = -length;
     }
 
-    /**
-     * View another record.
-     *
-     * @param offset of the record in bytes.
-     */
+    /** Moves the flyweight to the record at this byte offset. */
     protected final void moveTo(final long offset)
     {
         if (Memory.IS_CHECKED && (offset & outside) != 0)
@@ -55,50 +47,34 @@ public abstract class MemoryRecord
         address = start + offset;
     }
 
-    /**
-     * @param field offset in the record; the whole field must lie within the record.
-     * @return the eight bytes there.
-     */
     protected final long getLong(final int field)
     {
         return UnsafeApi.getLong(address + field);
     }
 
-    /**
-     * @param field offset in the record; the whole field must lie within the record.
-     * @param value to put there.
-     */
     protected final void putLong(final int field, final long value)
     {
         UnsafeApi.putLong(address + field, value);
     }
 
-    /**
-     * @param field offset in the record; the whole field must lie within the record.
-     * @return the four bytes there.
-     */
     protected final int getInt(final int field)
     {
         return UnsafeApi.getInt(address + field);
     }
 
-    /**
-     * @param field offset in the record; the whole field must lie within the record.
-     * @param value to put there.
-     */
     protected final void putInt(final int field, final int value)
     {
         UnsafeApi.putInt(address + field, value);
     }
 
-    /** @param target that gets the two cache lines of this record. */
+    /** Copies the two cache lines of this record to the target's record. */
     protected final void copyTo(final MemoryRecord target)
     {
         copyLine(address, target.address);
         copyLine(address + CACHE_LINE_LENGTH, target.address + CACHE_LINE_LENGTH);
     }
 
-    /** Word by word, because a wider read would wait for the writes that have just changed the record. */
+    /** Copies word by word, because a wider load would stall on the recent stores to the record (store forwarding). */
     private static void copyLine(final long from, final long to)
     {
         for (int at = 0; at < CACHE_LINE_LENGTH; at += Long.BYTES)

@@ -1,4 +1,2 @@
-/**
- * Memory outside of the heap, for records that exist by the million. Only this package uses raw addresses.
- */
+/** Off-heap memory for records that exist by the million. Only this package uses raw addresses. */
 package io.lockstep.core.memory;

@@ -4,8 +4,8 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.types.RequestId;
 
 /**
- * Hashes an owner and a client's id, by which orders are found. A secret is part of each hash. A trader who knew it
- * could choose ids that all collide, which slows every order.
+ * Hashes an account id and a client order id for order look-ups. The hash is salted with a secret, because a trader
+ * could otherwise choose colliding ids and slow down every order (hash flooding).
  */
 final class ClientIdHash
 {

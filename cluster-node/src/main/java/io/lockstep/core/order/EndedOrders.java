@@ -12,10 +12,10 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * Remembers ended orders, so that a repeated command gets its first answer again.
+ * Retains recently closed orders, so that a resent command is deduplicated and gets its original answer.
  * <p>
- * The window holds the latest ended orders of all accounts. An order that leaves the window may be "kept": each account
- * keeps its last few. The package documentation has a picture.
+ * A window, shared by all accounts, holds the latest closed orders. Each account also keeps its last few orders after
+ * they leave the window. The package documentation has a diagram.
  */
 public final class EndedOrders
 {
@@ -23,13 +23,13 @@ public final class EndedOrders
     private static final int CAPACITY = Integer.highestOneBit(2 * WINDOW - 1);
     private static final int MASK = CAPACITY - 1;
     private static final int NONE = 0;
-    /** Orders whose cache misses overlap. A power of two. */
+    /** Orders are indexed in batches of this size, so that their cache misses overlap. A power of two. */
     private static final int BATCH = Math.min(32, CAPACITY);
 
     private final UBSCore ubs;
     private final BookMemory memory;
     private final OrderRing ring;
-    /** The latest place of each chain by order id. Places count from 1, and 0 ends a chain. */
+    /** Head of each order id hash chain, as a ring position. Positions count from 1, and 0 ends a chain. */
     private final int[] latestById = new int[CAPACITY];
     private final RecentIds recentIds = new RecentIds(WINDOW, CAPACITY);
     private final int[] unlistedIdHashes = new int[BATCH];
@@ -39,7 +39,7 @@ public final class EndedOrders
     private int next;
     private int size;
     private int unlistedCount;
-    /** Keeps the JIT compiler from removing the reads that prefetch. */
+    /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
     EndedOrders(final UBSCore ubs, final ReferenceData referenceData, final BookMemory memory)
@@ -70,7 +70,7 @@ public final class EndedOrders
         }
     }
 
-    /** Reads what {@link #listLatest} will change, and the places of the ring that the next orders take. */
+    /** Prefetches the index entries that {@link #listLatest} changes, and the ring entries of the next batch. */
     private void prefetch()
     {
         long read = 0;
@@ -86,7 +86,7 @@ public final class EndedOrders
         sum += read;
     }
 
-    /** Adds the latest orders to the chains and the filter. */
+    /** Adds the current batch of orders to the hash chains and the Bloom filter. */
     private void listLatest()
     {
         for (int i = 0; i < unlistedCount; i++)
@@ -138,7 +138,7 @@ public final class EndedOrders
         size--;
     }
 
-    /** Appends an order to the list that its account keeps. */
+    /** Copies an order that leaves the window to its account's list of kept orders. */
     private void keep(final Order oldest, final Account account)
     {
         final int keptCount = account.keptOrderCount();
@@ -159,13 +159,13 @@ public final class EndedOrders
         }
     }
 
-    /** Reads the cache line in which the search for a client id begins. */
+    /** Prefetches the cache line where the search for a client order id starts. */
     long peekId(final int idHash)
     {
         return recentIds.peek(idHash);
     }
 
-    /** The order of an account with this client id, or null. It is valid until the next call. */
+    /** Returns the account's closed order with this client order id, or null. Valid until the next call. */
     Order find(final int accountIndex, final RequestId id, final int idHash)
     {
         listLatest();
@@ -182,7 +182,7 @@ public final class EndedOrders
         return findKept(accountIndex, id);
     }
 
-    /** The latest kept order of an account with this client id, or null. It does not search the window. */
+    /** Returns the account's latest kept order with this client order id, or null. Does not search the window. */
     private Order findKept(final int accountIndex, final RequestId id)
     {
         final Account account = ubs.accountAt(accountIndex);
@@ -199,7 +199,7 @@ public final class EndedOrders
         return Order.NONE == found ? null : kept.at(found);
     }
 
-    /** The order of an account with this order id, or null. It is valid until the next call. */
+    /** Returns the account's closed order with this order id, or null. Valid until the next call. */
     Order find(final int accountIndex, final long orderId)
     {
         listLatest();
@@ -226,15 +226,15 @@ public final class EndedOrders
         return null;
     }
 
-    /** Number of orders that ended after the one at a place. */
+    /** Returns the number of orders that closed after the one at a ring position. */
     private int age(final int place)
     {
         return next - place & MASK;
     }
 
     /**
-     * Checks a link of a chain, because orders that leave the window stay in their chains. A chain ends at a link to a
-     * younger order: the ring has used that place again.
+     * Validates a hash chain link and returns it, or NONE. Evicted orders are never unlinked, so a chain ends at a link
+     * to a younger order: the ring has overwritten that position.
      */
     private int inWindow(final int place, final int ageBefore)
     {
@@ -242,9 +242,9 @@ public final class EndedOrders
     }
 
     /**
-     * @param accountIndex owner.
-     * @param number       0 for the one that ended first, below {@link Account#keptOrderCount}.
-     * @return a kept order, valid until the next call.
+     * Returns an order that the account keeps beyond the window, valid until the next call.
+     *
+     * @param number 0 for the oldest; below {@link Account#keptOrderCount}.
      */
     public Order keptOrder(final int accountIndex, final int number)
     {
@@ -256,22 +256,22 @@ public final class EndedOrders
         return kept;
     }
 
-    /** @return number of orders in the window. */
     public int windowCount()
     {
         return size;
     }
 
     /**
-     * @param number 0 for the one that ended first, below {@link #windowCount}.
-     * @return an order in the window, valid until the next call.
+     * Returns an order in the window, valid until the next call.
+     *
+     * @param number 0 for the oldest; below {@link #windowCount}.
      */
     public Order windowOrder(final int number)
     {
         return ring.at(next - size + number & MASK);
     }
 
-    /** @return bytes that the records of the window take. */
+    /** Returns the maximum bytes used by the orders in the window. */
     public long recordBytes()
     {
         return size * OrderRing.RECORD_BYTES;

@@ -8,17 +8,17 @@ import io.lockstep.core.ubs.Account;
 import org.agrona.collections.Long2LongCounterMap;
 
 /**
- * Finds an account's open orders by client order id, and counts them by instrument.
+ * Finds an account's open orders by client order id, and counts them per instrument.
  * <p>
- * Both tables cost an order two cache misses when it comes and two when it goes. A client that counts its ids up and
- * names orders by order id seldom needs them. So an account is indexed from the first question on, until its last open
- * order ends. The answers are the same either way.
+ * The two tables cost two cache misses when an order opens and two when it closes. A client with increasing ids that
+ * cancels by order id seldom needs them. So an account is indexed lazily, from its first look-up until its last open
+ * order closes. Results are the same either way.
  * <p>
- * The count is asked for near an instrument's limit of open orders, and by plans with self-trade prevention.
+ * The count is needed near an instrument's open order limit, and for planning fills with self-trade prevention.
  */
 final class OpenOrderIndex
 {
-    /** An account with so many open orders is indexed unasked. This bounds the work of a first question. */
+    /** An account with this many open orders is indexed eagerly, which bounds the cost of its first look-up. */
     static final int MAX_UNINDEXED_ORDERS = 2_048;
 
     private final HashIndex byClientId = new HashIndex(4096);
@@ -32,7 +32,7 @@ final class OpenOrderIndex
         view = memory.newView();
     }
 
-    /** Call this after an order has joined its owner's list. */
+    /** Call this after an order was added to its account's list. */
     void onOpened(final Account owner, final Order order)
     {
         if (owner.isIndexed())
@@ -45,7 +45,7 @@ final class OpenOrderIndex
         }
     }
 
-    /** Call this after an order has left its owner's list. */
+    /** Call this after an order was removed from its account's list. */
     void onEnded(final Account owner, final Order order, final int idHash)
     {
         if (owner.isIndexed())
@@ -56,7 +56,7 @@ final class OpenOrderIndex
         }
     }
 
-    /** Call this after an order has got another client order id. */
+    /** Call this after an order's client order id has changed. */
     void onRenamed(final Order order, final int oldIdHash)
     {
         if (order.owner().isIndexed())
@@ -66,7 +66,7 @@ final class OpenOrderIndex
         }
     }
 
-    /** The account's open order with this id, or 0. */
+    /** Returns the account's open order with this client order id, or 0. */
     int find(final Account account, final RequestId clientOrderId, final int idHash)
     {
         index(account);
@@ -81,7 +81,7 @@ final class OpenOrderIndex
         return Order.NONE;
     }
 
-    /** An open order, most likely one with this hash, or 0. This reads no record. */
+    /** For prefetching: returns the likely open order for this hash, or 0, without reading a record. */
     int peek(final int idHash)
     {
         return (int)byClientId.peek(slotHash(idHash));

@@ -10,10 +10,10 @@ import io.lockstep.core.types.RequestId;
 import java.util.Arrays;
 
 /**
- * The order lists of which an order is open.
+ * The OCO, OTO and OTOCO lists that have at least one open order.
  * <p>
- * The orders of a list have consecutive ids, and the list has the id of the first. So an order needs no reference to
- * its list, only a flag. Only growth allocates.
+ * The orders of a list have consecutive ids, and the list id is the first order's id. So an order needs only a flag,
+ * not a reference to its list. Only growth allocates.
  */
 public final class OrderLists
 {
@@ -38,19 +38,16 @@ public final class OrderLists
     private int free = NONE;
     private int size;
 
-    /** @return number of lists. */
     public int size()
     {
         return size;
     }
 
     /**
-     * @param listId          id of its first order.
-     * @param accountIndex    owner of all its orders.
-     * @param contingencyType how they depend on each other.
-     * @param openCount       number of them that are open.
-     * @param clientListId    the client's id. No other list of the account may have it.
-     * @param idHash          of the account and the client's id.
+     * Adds a list.
+     *
+     * @param clientListId unique among the account's open lists.
+     * @param idHash hash of the account id and the client list id.
      */
     public void add(
         final long listId,
@@ -99,10 +96,7 @@ public final class OrderLists
         return (long)idHash << Integer.SIZE;
     }
 
-    /**
-     * @param orderId of an order.
-     * @return the list that has it, or {@link #NONE} when none of the list's orders is open.
-     */
+    /** Returns the list that contains this order id, or {@link #NONE} when none of the list's orders is open. */
     public int listOf(final long orderId)
     {
         for (int number = 0; number < ContingencyType.MAX_ORDERS; number++)
@@ -116,10 +110,7 @@ public final class OrderLists
         return NONE;
     }
 
-    /**
-     * @param listId any value.
-     * @return the list, or {@link #NONE}.
-     */
+    /** Returns the list with this id, or {@link #NONE}. */
     public int find(final long listId)
     {
         final long hash = hash(listId);
@@ -133,12 +124,7 @@ public final class OrderLists
         return NONE;
     }
 
-    /**
-     * @param accountIndex owner.
-     * @param clientListId the client's id of the list.
-     * @param idHash       of both.
-     * @return the list, or {@link #NONE}.
-     */
+    /** Returns the account's list with this client list id, or {@link #NONE}. {@code idHash} is the hash of both. */
     public int find(final int accountIndex, final RequestId clientListId, final int idHash)
     {
         final long hash = indexHash(idHash);
@@ -153,11 +139,7 @@ public final class OrderLists
         return NONE;
     }
 
-    /**
-     * Count an order of a list as ended. The list ends with its last order.
-     *
-     * @param orderId of an order in a list.
-     */
+    /** Counts an order of a list as closed. The list is removed with its last open order. */
     public void onOrderEnded(final long orderId)
     {
         final int list = listOf(orderId);
@@ -174,7 +156,7 @@ public final class OrderLists
         }
     }
 
-    /** @return ids of all lists, ascending, as a new array. */
+    /** Returns the ids of all lists in a new array, ascending. */
     public long[] ids()
     {
         final long[] ids = new long[size];
@@ -191,46 +173,27 @@ public final class OrderLists
         return ids;
     }
 
-    /**
-     * @param list that exists.
-     * @return id of its first order.
-     */
     public long listId(final int list)
     {
         return memory.getLong((long)list * LENGTH + LIST_ID);
     }
 
-    /**
-     * @param list that exists.
-     * @return index of its owner's account.
-     */
     public int accountIndex(final int list)
     {
         return memory.getInt((long)list * LENGTH + ACCOUNT_INDEX);
     }
 
-    /**
-     * @param list that exists.
-     * @return how its orders depend on each other.
-     */
     public ContingencyType contingencyType(final int list)
     {
         return ContingencyType.of(memory.getInt((long)list * LENGTH + CODE));
     }
 
-    /**
-     * @param list that exists.
-     * @return number of its orders that are open.
-     */
     public int openCount(final int list)
     {
         return memory.getInt((long)list * LENGTH + OPEN_COUNT);
     }
 
-    /**
-     * @param list that exists.
-     * @return the client's id, valid until the next call.
-     */
+    /** Returns a reused object, valid until the next call. */
     public RequestId clientListId(final int list)
     {
         final long offset = (long)list * LENGTH + ID_WORD_0;

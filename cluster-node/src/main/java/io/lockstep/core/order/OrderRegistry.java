@@ -15,11 +15,11 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * Finds open and recently ended orders by order id or client order id. A client order id is unique per account among
- * them.
+ * Finds open and recently closed orders by order id or client order id. Among these orders a client order id is unique
+ * per account.
  * <p>
- * An open order is listed when it first rests in the book or waits for its stop price. An order that ends at once is
- * never listed as open.
+ * An order is indexed as open ("listed") when it first rests in the book or waits for its stop price. An order that
+ * closes at once skips those indexes.
  */
 public final class OrderRegistry
 {
@@ -33,11 +33,6 @@ public final class OrderRegistry
     private final Order found;
     private int openCount;
 
-    /**
-     * @param ubs           accounts.
-     * @param referenceData instruments.
-     * @param memory        records of open orders.
-     */
     public OrderRegistry(final UBSCore ubs, final ReferenceData referenceData, final BookMemory memory)
     {
         this.ubs = ubs;
@@ -49,100 +44,67 @@ public final class OrderRegistry
         found = memory.newView();
     }
 
-    /**
-     * Set the secret before the first order. It must be the same on every node.
-     *
-     * @param secret part of each hash of a client's id.
-     */
+    /** Sets the salt of client order id hashes. Call it before the first order, with the same value on every node. */
     public void idSecret(final long secret)
     {
         hash.secret(secret);
     }
 
-    /**
-     * @param accountId     owner.
-     * @param clientOrderId the client's id.
-     * @return hash of both, by which orders are found.
-     */
+    /** Returns the salted hash by which an account's client order id is looked up. */
     public int idHash(final long accountId, final RequestId clientOrderId)
     {
         return hash.of(accountId, clientOrderId);
     }
 
-    /** @return number of open orders. */
     public int openCount()
     {
         return openCount;
     }
 
-    /** @return whether another order can be opened. */
     public boolean hasRoom()
     {
         return openCount < ExchangeLimits.MAX_OPEN_ORDERS;
     }
 
-    /**
-     * @param count of orders.
-     * @return whether this many more orders can be opened.
-     */
     public boolean hasRoomFor(final int count)
     {
         return openCount <= ExchangeLimits.MAX_OPEN_ORDERS - count;
     }
 
-    /**
-     * @param account      owner.
-     * @param instrumentId instrument.
-     * @param limit        a number of orders, from 0.
-     * @return whether the account has at least this many open orders in the instrument.
-     */
+    /** Whether the account has at least {@code limit} open orders in the instrument. */
     public boolean hasOpen(final Account account, final int instrumentId, final int limit)
     {
         // Most accounts are below the limit even over all instruments, which spares the second look-up.
         return account.openOrderCount() >= limit && index.count(account, instrumentId) >= limit;
     }
 
-    /**
-     * @param orderId any value.
-     * @return the open order, or 0.
-     */
+    /** Returns the open order with this id, or 0. */
     public int open(final long orderId)
     {
         return openById.get(orderId);
     }
 
-    /**
-     * @param account       owner.
-     * @param clientOrderId the client's id.
-     * @return the open order, or 0.
-     */
+    /** Returns the account's open order with this client order id, or 0. */
     public int open(final Account account, final RequestId clientOrderId)
     {
         return index.find(account, clientOrderId, hash.of(account.accountId(), clientOrderId));
     }
 
-    /** @return the table of open orders, for prefetching. */
+    /** Exposes the table of open orders for prefetching. */
     public OrdersById openById()
     {
         return openById;
     }
 
-    /**
-     * Find an open order without reading its record.
-     *
-     * @param idHash of an account and a client's id.
-     * @return an open order, most likely this one, or 0.
-     */
+    /** For prefetching: returns the likely open order for an {@link #idHash}, or 0, without reading a record. */
     public int peekOpen(final int idHash)
     {
         return index.peek(idHash);
     }
 
     /**
-     * Prefetch what the check for a duplicate client order id will read.
-     *
-     * @param idHash of an account and a client's id.
-     * @return a value that depends on the reads.
+     * Prefetches for the duplicate check of a client order id. The caller must consume the result, or the JIT compiler
+     * eliminates the reads.
      */
     public long peekId(final int idHash)
     {
@@ -150,11 +112,8 @@ public final class OrderRegistry
     }
 
     /**
-     * Look an order up, open or ended.
-     *
-     * @param account       owner.
-     * @param clientOrderId the client's id, valid.
-     * @return the order, valid until the next call, or null.
+     * Returns the account's open or closed order with this valid client order id, or null. The flyweight is valid until
+     * the next call.
      */
     public Order find(final Account account, final RequestId clientOrderId)
     {
@@ -168,11 +127,8 @@ public final class OrderRegistry
     }
 
     /**
-     * Look an order up, open or ended.
-     *
-     * @param accountIndex owner.
-     * @param orderId      any value.
-     * @return the order, valid until the next call, or null when the account has none with this id.
+     * Returns the account's open or closed order with this order id, or null. The flyweight is valid until the next
+     * call.
      */
     public Order find(final int accountIndex, final long orderId)
     {
@@ -181,13 +137,7 @@ public final class OrderRegistry
             ended.find(accountIndex, orderId);
     }
 
-    /**
-     * Create the record of an order. The order is in no book and not listed yet.
-     *
-     * @param draft fields of the order.
-     * @param view  set to show the order.
-     * @return the view.
-     */
+    /** Creates an order's record, not yet in any book or index. Returns {@code view}, moved to the record. */
     public Order create(final OrderDraft draft, final Order view)
     {
         ubs.accountAt(draft.accountIndex).onClientOrderId(draft.clientOrderId);
@@ -195,9 +145,8 @@ public final class OrderRegistry
     }
 
     /**
-     * List an order that rests in the book or waits for its stop price. Listing it again does nothing.
-     *
-     * @param order open order. Its id must be higher than those of its owner's other listed orders.
+     * Indexes an open order, unless it is already indexed. Its id must be higher than those of the account's other
+     * indexed orders.
      */
     public void list(final Order order)
     {
@@ -215,9 +164,7 @@ public final class OrderRegistry
     }
 
     /**
-     * List an open order from a snapshot. Orders may come in any sequence; {@link #endRestore} must follow the last.
-     *
-     * @param order open order.
+     * Indexes an open order from a snapshot. Orders may come in any sequence; {@link #endRestore} must follow the last.
      */
     public void restoreOpen(final Order order)
     {
@@ -227,11 +174,7 @@ public final class OrderRegistry
         openById.add(order);
     }
 
-    /**
-     * Complete the lists of open orders by account after a restore.
-     *
-     * @param orderIds of all open orders, ascending.
-     */
+    /** Builds the per-account lists after a restore, given the ids of all open orders in ascending order. */
     public void endRestore(final long[] orderIds)
     {
         for (final long orderId : orderIds)
@@ -240,12 +183,7 @@ public final class OrderRegistry
         }
     }
 
-    /**
-     * Give an open order another client order id.
-     *
-     * @param order         open and listed.
-     * @param clientOrderId that no other order of its owner has.
-     */
+    /** Gives an indexed open order a new client order id, which no other order of the account may have. */
     public void rename(final Order order, final RequestId clientOrderId)
     {
         final int oldIdHash = hash.of(order);
@@ -255,12 +193,10 @@ public final class OrderRegistry
     }
 
     /**
-     * Move an order to the ended ones. At the bound the oldest ended order is forgotten. The order's own record stays
-     * until {@link #discard}.
+     * Moves an order to the closed orders, evicting the oldest one when the window is full. The order's own record
+     * stays valid until {@link #discard}.
      *
-     * @param order  that was open.
      * @param status FILLED, CANCELED or EXPIRED.
-     * @param reason why.
      */
     public void end(final Order order, final OrderStatus status, final CloseReason reason)
     {
@@ -275,17 +211,11 @@ public final class OrderRegistry
         ended.add(order, idHash, status, reason);
     }
 
-    /**
-     * Free the record of an order.
-     *
-     * @param order that ended. Nothing may refer to it any more.
-     */
     public void discard(final Order order)
     {
         memory.discard(order);
     }
 
-    /** @return the orders that have ended. */
     public EndedOrders ended()
     {
         return ended;

@@ -8,9 +8,7 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 
-/**
- * A copy of an open or ended order, from which a status report is made. The object is reused.
- */
+/** A copy of an open or closed order, from which a status report is built. The object is reused. */
 public final class OrderState
 {
     private final RequestId clientOrderId = new RequestId();
@@ -33,10 +31,6 @@ public final class OrderState
     private OrderStatus status;
     private CloseReason closeReason;
 
-    /**
-     * @param order open or ended, to copy.
-     * @return this.
-     */
     public OrderState set(final Order order)
     {
         orderId = order.orderId();
@@ -61,115 +55,106 @@ public final class OrderState
         return this;
     }
 
-    /** @return id assigned by the core. */
     public long orderId()
     {
         return orderId;
     }
 
-    /** @return owner. */
     public long accountId()
     {
         return accountId;
     }
 
-    /** @return traded instrument. */
     public int instrumentId()
     {
         return instrumentId;
     }
 
-    /** @return the client's id. */
     public RequestId clientOrderId()
     {
         return clientOrderId;
     }
 
-    /** @return limit price, NULL_VALUE for a market order. */
+    /** Returns the limit price, NULL_VALUE for a market order. */
     public long priceTicks()
     {
         return priceTicks;
     }
 
-    /** @return ordered quantity, NULL_VALUE for an order by quote quantity. */
+    /** Returns the ordered quantity, NULL_VALUE for an order by quote quantity. */
     public long quantityLots()
     {
         return quantityLots;
     }
 
-    /** @return quote amount to spend or receive, NULL_VALUE for none. */
+    /** Returns the quote amount to spend or receive, NULL_VALUE for none. */
     public long quoteQuantity()
     {
         return quoteQuantity;
     }
 
-    /** @return open quantity; 0 for an order that has ended. */
+    /** Returns the open quantity; 0 for a closed order. */
     public long leavesLots()
     {
         return leavesLots;
     }
 
-    /** @return filled quantity. */
     public long cumLots()
     {
         return cumLots;
     }
 
-    /** @return quote amount paid or received, before fees. */
+    /** Returns the quote amount paid or received, before fees. */
     public long cumQuoteAmount()
     {
         return cumQuoteAmount;
     }
 
-    /** @return cluster time when the order was accepted. */
+    /** Returns the cluster time when the order was accepted. */
     public long createTimeNs()
     {
         return createTimeNs;
     }
 
-    /** @return time of the request by the client's clock. */
+    /** Returns the time of the request by the client's clock. */
     public long requestTimeNs()
     {
         return requestTimeNs;
     }
 
-    /** @return stop price, NULL_VALUE for none. */
+    /** Returns the stop price, NULL_VALUE for none. */
     public long stopPriceTicks()
     {
         return stopPriceTicks;
     }
 
-    /** @return hash of the business fields of the command that placed it. */
+    /** Returns the hash of the business fields of the command that placed the order. */
     public long fingerprint()
     {
         return fingerprint;
     }
 
-    /** @return side. */
     public Side side()
     {
         return side;
     }
 
-    /** @return type. */
     public OrderType orderType()
     {
         return orderType;
     }
 
-    /** @return how long it stays active. */
     public TimeInForce timeInForce()
     {
         return timeInForce;
     }
 
-    /** @return status. */
     public OrderStatus status()
     {
         return status;
     }
 
-    /** @return why it ended, NONE while it is open or when it was filled. */
+    /** Returns why the order closed; NONE while it is open or if it was completely filled. */
     public CloseReason closeReason()
     {
         return closeReason;

@@ -4,13 +4,13 @@ import io.lockstep.core.memory.Memory;
 import io.lockstep.core.memory.MemoryRecord;
 
 /**
- * Tells whether a client id may be in the window of ended orders, and where its chain begins. Nearly every new order
- * asks, and nearly always the answer is no.
+ * A Bloom filter over the client order ids in the window of closed orders, together with the heads of their hash
+ * chains. Nearly every new order queries it, and nearly always misses.
  * <p>
- * Each group of 64 bytes, one cache line, has four words of Bloom filters and the latest places of eight chains.
+ * Each group is one 64-byte cache line: four Bloom filter words and the heads of eight chains.
  * <p>
- * A Bloom filter cannot forget a single id, so there are four filters. New ids go to the newest filter. When that has a
- * third of the window, the oldest filter is cleared and becomes the newest. The other three then cover the window.
+ * A Bloom filter cannot delete an id, so four filters rotate. New ids go to the newest. When that holds a third of the
+ * window, the oldest filter is cleared and becomes the newest; the other three still cover the window.
  */
 final class RecentIds
 {
@@ -25,8 +25,8 @@ final class RecentIds
     private int leftInFilter;
 
     /**
-     * @param window   number of latest ids that it must know.
-     * @param capacity of the ring of ended orders, a power of two.
+     * @param window number of latest ids that the filter must cover.
+     * @param capacity size of the ring of closed orders, a power of two.
      */
     RecentIds(final int window, final int capacity)
     {
@@ -37,7 +37,7 @@ final class RecentIds
         leftInFilter = idsPerFilter;
     }
 
-    /** Group, chain and filter bits are all taken from this product. */
+    /** The group, the chain and the filter bits are all taken from this product. */
     private static long spread(final int idHash)
     {
         return idHash * SPREAD;
@@ -59,11 +59,7 @@ final class RecentIds
         return (int)(spread >>> 46) & CHAINS - 1;
     }
 
-    /**
-     * @param idHash of the client id of an ended order.
-     * @param place  of the order in the ring, from 1.
-     * @return the latest place before it in the same chain, or 0.
-     */
+    /** Adds a closed order at a ring position, counted from 1. Returns the previous head of its chain, or 0. */
     int add(final int idHash, final int place)
     {
         if (0 == leftInFilter)
@@ -93,19 +89,19 @@ final class RecentIds
         return group(spread).isInFilters(bitsOf(spread));
     }
 
-    /** The latest place in the id's chain, or 0 when the id is not in the window. */
+    /** Returns the head of the id's hash chain, or 0 when the id is not in the window. */
     int latest(final int idHash)
     {
         return mightContain(idHash) ? group.latest(chain(spread(idHash))) : 0;
     }
 
-    /** Reads the cache line that {@link #mightContain} will read. */
+    /** Prefetches the cache line that {@link #mightContain} will read. */
     long peek(final int idHash)
     {
         return group(spread(idHash)).firstFilter();
     }
 
-    /** Bloom filters of 64 bits each, then the latest place of each chain. */
+    /** One cache line: four 64-bit Bloom filters, then the head of each hash chain. */
     private static final class Group extends MemoryRecord
     {
         private static final int LENGTH = 64;
@@ -148,7 +144,7 @@ final class RecentIds
             return getInt(FIRST_CHAIN + chain * Integer.BYTES);
         }
 
-        /** Sets the latest place of a chain and returns the one before. */
+        /** Sets the head of a chain and returns the previous head. */
         int latest(final int chain, final int place)
         {
             final int before = latest(chain);

@@ -1,10 +1,10 @@
 /**
- * Finds every order that a command may still name, open or ended.
+ * Finds every order that a command may still refer to, open or closed.
  * <p>
- * {@link io.lockstep.core.order.OrderRegistry} finds the open ones.
- * {@link io.lockstep.core.order.OpenOrderIndex} has those of an account by client id, once somebody asks.
- * {@link io.lockstep.core.order.EndedOrders} remembers the others, so that a repeated command gets its first answer
- * again. Nearly every new order asks whether its client id was used before, so that check must be fast.
+ * {@link io.lockstep.core.order.OrderRegistry} is the entry point. {@link io.lockstep.core.order.OpenOrderIndex} lazily
+ * indexes an account's open orders by client order id. {@link io.lockstep.core.order.EndedOrders} retains closed
+ * orders, so that a resent command is deduplicated. Nearly every new order checks whether its client order id was used
+ * before, so that check must be fast.
  * <pre>
  * client id ──► filter ──► "no": the id is new (the usual case)
  *                  └──► "maybe": look in its chain ──────┐
@@ -15,13 +15,13 @@
  *                    └─────────────────┴─────────────────┘ a chain: h, e, b
  * </pre>
  * <ul>
- * <li>Ring: an order that ends replaces the oldest one, so the ring always has the latest.</li>
- * <li>Chains: each order links to the previous order whose client id falls into the same chain. Orders are never
- * unlinked. A chain ends at a link to a younger order, because the ring has used that place again.</li>
- * <li>Filter: it says "maybe" to every id in the ring and to few others. {@link io.lockstep.core.order.RecentIds} has
- * the filter and the chains.</li>
+ * <li>Ring: an order that closes overwrites the oldest one.</li>
+ * <li>Chains: each order links to the previous order in the same hash bucket of client order ids. Orders are never
+ * unlinked. A chain ends at a link to a younger order, because the ring has overwritten that position.</li>
+ * <li>Filter: a Bloom filter answers "maybe" for every id in the ring and for few others.
+ * {@link io.lockstep.core.order.RecentIds} has the filter and the heads of the chains.</li>
  * </ul>
- * A second set of chains finds an order by its order id. Each account also keeps its last few orders in a short list,
- * for when they leave the ring.
+ * A second set of chains finds an order by its order id. Each account also keeps its last few orders in a short list
+ * after they leave the ring.
  */
 package io.lockstep.core.order;

@@ -1,9 +1,6 @@
 package io.lockstep.core.types;
 
-/**
- * What an account may do.
- * The codes are those of the wire.
- */
+/** The status of an account, which limits the commands that it may use. The codes match the SBE schema. */
 public enum AccountStatus
 {
     ACTIVE(1),
@@ -27,16 +24,12 @@ public enum AccountStatus
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static AccountStatus of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

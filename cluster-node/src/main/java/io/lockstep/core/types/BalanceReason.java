@@ -1,9 +1,6 @@
 package io.lockstep.core.types;
 
-/**
- * Why a balance changed outside of orders.
- * The codes are those of the wire.
- */
+/** The kind of money command that changed a balance. The codes match the SBE schema. */
 public enum BalanceReason
 {
     DEPOSIT(1),
@@ -32,16 +29,12 @@ public enum BalanceReason
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static BalanceReason of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

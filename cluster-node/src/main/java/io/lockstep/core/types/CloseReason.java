@@ -1,9 +1,6 @@
 package io.lockstep.core.types;
 
-/**
- * Why an order ended before it was filled.
- * The codes are those of the wire.
- */
+/** Why an order closed before it was filled. The codes match the SBE schema. */
 public enum CloseReason
 {
     NONE(0),
@@ -20,14 +17,14 @@ public enum CloseReason
     PRICE_BAND(11),
     REPLACED(12),
     BUDGET_SPENT(13),
-    /** Another order of its list was filled, triggered or ended. */
+    /** Another order of the same list was filled, triggered or closed. */
     ORDER_LIST(14),
     COUNTDOWN(15),
-    /** It was pending, and its owner had too little when its turn came. */
+    /** The balance did not cover a pending order at its activation. */
     INSUFFICIENT_BALANCE(16),
-    /** It was a pending LIMIT_MAKER order that would have traded at once. */
+    /** A pending LIMIT_MAKER order would have crossed the book at its activation. */
     WOULD_TAKE_LIQUIDITY(17),
-    /** It was a pending MARKET order of too small or too large a value. */
+    /** A pending order's notional value was outside the instrument's limits at its activation. */
     NOTIONAL(18);
 
     private static final CloseReason[] BY_CODE = new CloseReason[19];
@@ -47,22 +44,18 @@ public enum CloseReason
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /** @return whether the order's owner has ended it, alone, with others or for another order. */
+    /** Whether the order's owner closed it, by a cancel, a mass cancel or a replace. */
     public boolean isCancelByOwner()
     {
         return USER_REQUEST == this || MASS_CANCEL == this || REPLACED == this;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static CloseReason of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

@@ -11,10 +11,7 @@ public record Code16(long word0, long word1)
 {
     private static final int MAX_LENGTH = 16;
 
-    /**
-     * @param text 1 to 16 ASCII characters.
-     * @return the code.
-     */
+    /** Packs 1 to 16 ASCII characters. */
     public static Code16 of(final CharSequence text)
     {
         Invariants.require(text.length() <= MAX_LENGTH, "code of at most 16 characters");
@@ -35,7 +32,7 @@ public record Code16(long word0, long word1)
         return new Code16(word0, word1);
     }
 
-    /** @return whether this is 1 to 16 of {@code A-Z 0-9 _} followed by nothing but zero bytes. */
+    /** Whether this is 1 to 16 of {@code A-Z 0-9 _} followed only by zero bytes. */
     public boolean isValid()
     {
         boolean ended = false;
@@ -59,7 +56,6 @@ public record Code16(long word0, long word1)
         return (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9') || character == '_';
     }
 
-    /** @return the characters. */
     public String toString()
     {
         final StringBuilder text = new StringBuilder(MAX_LENGTH);

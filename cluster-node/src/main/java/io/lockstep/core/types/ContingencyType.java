@@ -1,19 +1,16 @@
 package io.lockstep.core.types;
 
-/**
- * How the orders of a list depend on each other.
- * The codes are those of the wire.
- */
+/** How the orders of a list depend on each other. The codes match the SBE schema. */
 public enum ContingencyType
 {
-    /** One cancels the other: two orders of one side and quantity, of which only one is filled. */
+    /** One cancels the other: two orders with the same side and quantity, of which only one can fill. */
     OCO(1, 2),
-    /** One triggers the other: a working order, and a pending one that is placed when that is filled. */
+    /** One triggers the other: the fill of a working order activates a pending order. */
     OTO(2, 2),
-    /** One triggers a pair, of which one cancels the other. */
+    /** The fill of a working order activates a pending OCO pair. */
     OTOCO(3, 3);
 
-    /** Most orders in a list of any type. */
+    /** Maximum number of orders in a list of any type. */
     public static final int MAX_ORDERS = 3;
 
     private static final ContingencyType[] BY_CODE = new ContingencyType[4];
@@ -35,28 +32,23 @@ public enum ContingencyType
         this.orderCount = orderCount;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /** @return number of orders in such a list. */
     public int orderCount()
     {
         return orderCount;
     }
 
-    /** @return whether its first order is a working order. The others are pending until that is filled. */
+    /** Whether the first order is a working order. The others are then pending until it fills. */
     public boolean hasWorkingOrder()
     {
         return OCO != this;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static ContingencyType of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

@@ -1,59 +1,57 @@
 package io.lockstep.core.types;
 
-/**
- * Every bound of the core, in one place. At a bound a command is refused with a code; nothing grows without one.
- */
+/** Every capacity limit of the core. At a limit a command is rejected with a code, so no structure grows unbounded. */
 public final class ExchangeLimits
 {
-    /** Accounts, the revenue account included. */
+    /** Maximum number of accounts, the revenue account included. */
     public static final int MAX_ACCOUNTS = 4_000_000;
-    /** Assets; ids run from 1 to this. */
+    /** Asset ids run from 1 to this value. */
     public static final int MAX_ASSETS = 4_096;
-    /** Instruments; ids run from 1 to this. */
+    /** Instrument ids run from 1 to this value. */
     public static final int MAX_INSTRUMENTS = 4_096;
-    /** Balances over all accounts. */
+    /** Maximum number of balances over all accounts. */
     public static final int MAX_BALANCES = 64_000_000;
-    /** Open orders over all books. */
+    /** Maximum number of open orders over all books. */
     public static final int MAX_OPEN_ORDERS = 12_000_000;
-    /** Open orders of one account in one instrument, whatever the instrument allows. */
+    /** Upper bound of an instrument's per-account limit on open orders. */
     public static final int MAX_OPEN_ORDERS_PER_ACCOUNT_AND_INSTRUMENT = 10_000_000;
-    /** Ended orders whose client order id and outcome are remembered, over all accounts. */
+    /** Size of the window of closed orders that are retained for deduplication, shared by all accounts. */
     public static final int MAX_CLOSED_ORDERS = 262_144;
     /**
-     * Ended orders that stay remembered for every account, however many others end. A client that comes back late can
-     * thus still repeat its commands.
+     * Closed orders retained per account, however many other orders close. A client that reconnects late can thus still
+     * resend its last commands.
      */
     public static final int MIN_CLOSED_ORDERS_PER_ACCOUNT = 8;
-    /** Remembered transfers. */
+    /** Maximum number of money commands retained for deduplication. */
     public static final int MAX_TRANSFERS = 4_000_000;
-    /** Withdrawals that are neither settled nor released. */
+    /** Maximum number of withdrawals that are neither settled nor released. */
     public static final int MAX_PENDING_WITHDRAWALS = 1_000_000;
-    /** Countdowns to a cancel over all accounts. */
+    /** Maximum number of armed dead man's switches over all accounts. */
     public static final int MAX_COUNTDOWNS = 1_000_000;
-    /** Longest countdown: a day. */
+    /** Longest countdown of a dead man's switch: one day. */
     public static final long MAX_COUNTDOWN_NS = 24L * 60 * 60 * 1_000_000_000L;
-    /** Basis points that the price must come back to trigger an order that follows it. */
+    /** Smallest distance of a trailing stop, in basis points. */
     public static final int MIN_TRAILING_BPS = 10;
-    /** Basis points that the price must come back to trigger an order that follows it. */
+    /** Largest distance of a trailing stop, in basis points. */
     public static final int MAX_TRAILING_BPS = 2_000;
-    /** Fee rates of all groups together. */
+    /** Maximum number of fee rate entries over all fee groups. */
     public static final int MAX_FEE_RATES = 100_000;
-    /** Time for which a transfer is remembered: seven days. */
+    /** How long a money command is retained for deduplication: seven days. */
     public static final long TRANSFER_MEMORY_NS = 7L * 24 * 60 * 60 * 1_000_000_000L;
     /** A request time may be at most this far ahead of cluster time. */
     public static final long MAX_REQUEST_TIME_AHEAD_NS = 60L * 1_000_000_000L;
     /**
-     * A money command's request time may be at most this old. The request time may have been ahead when the command was
-     * applied, so that much is subtracted. A repeat is thus refused as too old before its transfer is forgotten.
+     * Maximum age of a money command's request time. It is the retention time less the allowed clock lead, so a resend
+     * is rejected as stale before its transfer id is evicted.
      */
     public static final long MAX_REQUEST_AGE_NS = TRANSFER_MEMORY_NS - MAX_REQUEST_TIME_AHEAD_NS;
     /** Highest id. JSON clients read numbers as doubles, which are exact below 2^53. */
     public static final long MAX_ID = (1L << 53) - 1;
-    /** Highest fee or rebate, in millionths of the received amount. */
+    /** Highest fee or rebate, in parts per million of the received amount. */
     public static final int MAX_FEE_PPM = 500_000;
-    /** Decimals of an asset's minor unit, and of prices and quantities. */
+    /** Maximum decimals of an asset's minor unit, and of prices and quantities. */
     public static final int MAX_SCALE = 18;
-    /** Widest price band, in hundredths of a percent. */
+    /** Widest price band, in basis points. */
     public static final int MAX_PRICE_BAND_BPS = 10_000;
     /** An iceberg's quantity is at most this many times its display quantity. This bounds the trades that fill it. */
     public static final int MAX_ICEBERG_PARTS = 100;

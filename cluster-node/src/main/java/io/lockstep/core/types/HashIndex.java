@@ -1,11 +1,11 @@
 package io.lockstep.core.types;
 
 /**
- * Hash table from a 64-bit hash to an int reference that is not 0. It uses open addressing with linear probing.
+ * Hash table from a 64-bit hash to a non-zero int reference. It uses open addressing with linear probing.
  * <p>
  * A slot is one long: the upper half of the hash, then the reference. A probe thus touches one cache line. Several
- * references may share a hash, so the caller must compare what they refer to. Deletion shifts later entries back, so
- * there are no tombstones. Only growth allocates.
+ * references may share a hash, so the caller must compare the keys. Deletion shifts later entries back, so there are no
+ * tombstones. Only growth allocates.
  */
 public final class HashIndex
 {
@@ -18,50 +18,40 @@ public final class HashIndex
     private int size;
     private int mask;
 
-    /** @param initialCapacity a power of two. */
+    /** The initial capacity must be a power of two. */
     public HashIndex(final int initialCapacity)
     {
         slots = new long[initialCapacity];
         mask = initialCapacity - 1;
     }
 
-    /** @return number of references. */
     public int size()
     {
         return size;
     }
 
-    /**
-     * @param hash to find.
-     * @return the first slot that may have this hash, or {@link #MISSING}.
-     */
+    /** Returns the first slot that may have this hash, or {@link #MISSING}. */
     public int first(final long hash)
     {
         return scan(hash, home(hash));
     }
 
-    /**
-     * @param hash to find.
-     * @param slot the last slot found.
-     * @return the next slot that may have this hash, or {@link #MISSING}.
-     */
+    /** Returns the next slot after {@code slot} that may have this hash, or {@link #MISSING}. */
     public int next(final long hash, final int slot)
     {
         return scan(hash, (slot + 1) & mask);
     }
 
     /**
-     * Read the slot where {@link #first} starts.
-     *
-     * @param hash to find.
-     * @return 0 for an empty slot. Otherwise the lower half is a reference, most likely one with this hash.
+     * For prefetching: reads the slot where {@link #first} starts. Returns 0 for an empty slot. Otherwise the lower
+     * half is a reference, most likely one with this hash.
      */
     public long peek(final long hash)
     {
         return slots[home(hash)];
     }
 
-    /** Uses only the half of the hash that a slot keeps, so growth need not read what the references refer to. */
+    /** Uses only the half of the hash that a slot stores, so rehashing need not read the keys. */
     private int home(final long hash)
     {
         return (int)(hash >>> 32) & mask;
@@ -81,29 +71,19 @@ public final class HashIndex
         return MISSING;
     }
 
-    /**
-     * @param slot that {@link #first} or {@link #next} found.
-     * @return the reference in it.
-     */
+    /** Returns the reference in a slot that {@link #first} or {@link #next} found. */
     public int reference(final int slot)
     {
         return (int)slots[slot];
     }
 
-    /**
-     * @param hash      of what is referred to.
-     * @param reference that is in the table.
-     * @param other     to refer to instead, not 0.
-     */
+    /** Replaces a reference that is in the table by another non-zero reference. */
     public void replace(final long hash, final int reference, final int other)
     {
         slots[slotOf(hash, reference)] = pack(hash, other);
     }
 
-    /**
-     * @param hash      of what is referred to.
-     * @param reference not 0.
-     */
+    /** Adds a non-zero reference. */
     public void add(final long hash, final int reference)
     {
         if ((size + 1) * 100L > slots.length * (long)MAX_LOAD_PERCENT)
@@ -141,10 +121,7 @@ public final class HashIndex
         return slot;
     }
 
-    /**
-     * @param hash      of what is referred to.
-     * @param reference that is in the table.
-     */
+    /** Removes a reference that is in the table. */
     public void remove(final long hash, final int reference)
     {
         int hole = slotOf(hash, reference);

@@ -1,8 +1,8 @@
 package io.lockstep.core.types;
 
 /**
- * Mixes longs into a 64-bit hash. Fingerprints and state hashes reach snapshots and replies, so these functions must
- * never change.
+ * Mixes longs into a 64-bit hash. Fingerprints and state hashes are stored in snapshots and sent in replies, so these
+ * functions must never change.
  */
 public final class Hashing64
 {
@@ -12,20 +12,13 @@ public final class Hashing64
     {
     }
 
-    /**
-     * @param hash  so far.
-     * @param value to add.
-     * @return the hash of both, in this order.
-     */
+    /** Folds a value into a running hash. The order of the values matters. */
     public static long mix(final long hash, final long value)
     {
         return (Long.rotateLeft(hash, 26) ^ value) * MULTIPLIER;
     }
 
-    /**
-     * @param hash to spread.
-     * @return a hash whose every bit depends on every bit of the input. This is the 64-bit finaliser of MurmurHash3.
-     */
+    /** Makes every bit of the result depend on every input bit. This is the 64-bit finaliser of MurmurHash3. */
     public static long finish(final long hash)
     {
         long spread = hash ^ (hash >>> 33);

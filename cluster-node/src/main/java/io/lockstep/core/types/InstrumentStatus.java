@@ -1,9 +1,6 @@
 package io.lockstep.core.types;
 
-/**
- * What an instrument allows (FIX 326).
- * The codes are those of the wire.
- */
+/** The trading status of an instrument (FIX 326). The codes match the SBE schema. */
 public enum InstrumentStatus
 {
     PRE_OPEN(0),
@@ -30,16 +27,12 @@ public enum InstrumentStatus
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static InstrumentStatus of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

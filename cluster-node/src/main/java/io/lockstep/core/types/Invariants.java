@@ -10,11 +10,9 @@ public final class Invariants
     }
 
     /**
-     * Throw unless an invariant holds.
+     * Throws {@link InvariantViolation} unless an invariant holds.
      *
-     * @param holds   whether it holds.
-     * @param message that names the invariant. Pass a constant, so that the usual case builds no string.
-     * @throws InvariantViolation when it does not hold.
+     * @param message states the invariant. Pass a constant, so that the passing case builds no string.
      */
     public static void require(final boolean holds, final String message)
     {

@@ -1,23 +1,20 @@
 package io.lockstep.core.types;
 
-/**
- * State of an order (FIX 39).
- * The codes are those of the wire.
- */
+/** State of an order (FIX 39). The codes match the SBE schema. */
 public enum OrderStatus
 {
-    /** Open, nothing filled. */
+    /** Open and unfilled. */
     NEW(0),
-    /** Open, part filled. */
+    /** Open and partly filled. */
     PARTIALLY_FILLED(1),
     FILLED(2),
-    /** Ended by its owner or an administrator. */
+    /** Closed by its owner or an administrator. */
     CANCELED(3),
-    /** Ended by the rules of trading, not by a command. */
+    /** Closed by a trading rule, not by a command. */
     EXPIRED(4),
-    /** Waits for its stop price. */
+    /** An untriggered stop order. */
     PENDING_TRIGGER(5),
-    /** Is placed when the working order of its list is filled. */
+    /** Waits for the working order of its list to fill. */
     PENDING_NEW(6);
 
     private static final OrderStatus[] BY_CODE = new OrderStatus[7];
@@ -37,16 +34,12 @@ public enum OrderStatus
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static OrderStatus of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

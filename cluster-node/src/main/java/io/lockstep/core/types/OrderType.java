@@ -1,24 +1,21 @@
 package io.lockstep.core.types;
 
-/**
- * How price constrains an order (FIX 40).
- * The codes are those of the wire.
- */
+/** The type of an order (FIX 40). The codes match the SBE schema. */
 public enum OrderType
 {
-    /** Takes what the book offers, never rests. */
+    /** Trades at the best available prices and never rests. */
     MARKET(1, null),
     /** Trades at its price or better, then may rest. */
     LIMIT(2, null),
-    /** Rests or is refused: never takes. */
+    /** Post-only: rests in the book, or is rejected if it would trade at once. */
     LIMIT_MAKER(3, null),
-    /** Becomes MARKET when the last price moves against it. */
+    /** Becomes MARKET when the last price rises (buy) or falls (sell) to the stop price. */
     STOP_LOSS(4, Side.BUY),
-    /** Becomes LIMIT when the last price moves against it. */
+    /** Becomes LIMIT when the last price rises (buy) or falls (sell) to the stop price. */
     STOP_LOSS_LIMIT(5, Side.BUY),
-    /** Becomes MARKET when the last price moves in its favour. */
+    /** Becomes MARKET when the last price falls (buy) or rises (sell) to the stop price. */
     TAKE_PROFIT(6, Side.SELL),
-    /** Becomes LIMIT when the last price moves in its favour. */
+    /** Becomes LIMIT when the last price falls (buy) or rises (sell) to the stop price. */
     TAKE_PROFIT_LIMIT(7, Side.SELL);
 
     private static final OrderType[] BY_CODE = new OrderType[8];
@@ -34,38 +31,31 @@ public enum OrderType
     private final int code;
     private final Side risingSide;
 
-    /** Orders of the rising side wait for the last price to rise. It is null for types without a stop price. */
+    /** {@code risingSide} is the side whose orders trigger on a rising price; null for types without a stop price. */
     OrderType(final int code, final Side risingSide)
     {
         this.code = code;
         this.risingSide = risingSide;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /** @return whether it waits for its stop price. */
+    /** Whether orders of this type wait for a stop price. */
     public boolean isConditional()
     {
         return null != risingSide;
     }
 
-    /**
-     * @param side of a conditional order.
-     * @return true when it waits for the last price to rise to its stop price, false when it waits for a fall.
-     */
+    /** Whether a stop order of this type and side triggers on a rising price rather than a falling one. */
     public boolean isRising(final Side side)
     {
         return side == risingSide;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static OrderType of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

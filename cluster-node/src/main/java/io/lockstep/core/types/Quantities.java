@@ -6,9 +6,9 @@ package io.lockstep.core.types;
 public final class Quantities
 {
     public static final long OVERFLOW = -1;
-    /** Stands for a price, quantity or amount that is not given. It is SBE's null for int64. */
+    /** Sentinel for an absent price, quantity or amount. It is SBE's null value for int64. */
     public static final long NULL_VALUE = Long.MIN_VALUE;
-    /** Parts in a million. */
+    /** Parts per million. */
     public static final long PPM = 1_000_000L;
 
     private static final long MAX_FAST_PPM_AMOUNT = Long.MAX_VALUE / PPM;
@@ -17,23 +17,14 @@ public final class Quantities
     {
     }
 
-    /**
-     * @param a not negative.
-     * @param b not negative.
-     * @return a × b, or {@link #OVERFLOW}.
-     */
+    /** Returns a × b, or {@link #OVERFLOW}. The factors must not be negative. */
     public static long multiply(final long a, final long b)
     {
         final long low = a * b;
         return ((a | b) >>> 31) == 0 || (Math.multiplyHigh(a, b) == 0 && low >= 0) ? low : OVERFLOW;
     }
 
-    /**
-     * @param a not negative.
-     * @param b not negative.
-     * @param c not negative.
-     * @return a × b × c, or {@link #OVERFLOW}.
-     */
+    /** Returns a × b × c, or {@link #OVERFLOW}. The factors must not be negative. */
     public static long multiply(final long a, final long b, final long c)
     {
         final long ab = multiply(a, b);
@@ -41,11 +32,10 @@ public final class Quantities
     }
 
     /**
-     * A share of an amount, rounded up. Fees use it, so rounding favours the exchange.
+     * Returns ⌈amount × ppm / 10^6⌉, never more than the amount. Fees use it, so rounding favours the exchange.
      *
      * @param amount not negative.
-     * @param ppm    millionths, 0 to {@link #PPM}.
-     * @return ⌈amount × ppm / 10^6⌉, never more than the amount.
+     * @param ppm 0 to {@link #PPM}.
      */
     public static long shareRoundedUp(final long amount, final long ppm)
     {
@@ -59,11 +49,10 @@ public final class Quantities
     }
 
     /**
-     * A share of an amount, rounded down. Rebates use it, so rounding favours the exchange.
+     * Returns ⌊amount × ppm / 10^6⌋. Rebates use it, so rounding favours the exchange.
      *
      * @param amount not negative.
-     * @param ppm    millionths, 0 to {@link #PPM}.
-     * @return ⌊amount × ppm / 10^6⌋.
+     * @param ppm 0 to {@link #PPM}.
      */
     public static long shareRoundedDown(final long amount, final long ppm)
     {
@@ -72,10 +61,7 @@ public final class Quantities
         return whole * ppm + rest * ppm / PPM;
     }
 
-    /**
-     * @param exponent 0 to 18.
-     * @return 10^exponent.
-     */
+    /** Returns 10^exponent, for an exponent from 0 to 18. */
     public static long powerOfTen(final int exponent)
     {
         long value = 1;

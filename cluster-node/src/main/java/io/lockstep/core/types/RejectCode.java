@@ -1,8 +1,7 @@
 package io.lockstep.core.types;
 
 /**
- * Why a command was refused. The order of the checks is in docs/api/rejects.md.
- * The codes are those of the wire.
+ * Why a command was rejected. The order of the checks is in docs/api/rejects.md. The codes match the SBE schema.
  */
 public enum RejectCode
 {
@@ -65,16 +64,12 @@ public enum RejectCode
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static RejectCode of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

@@ -6,7 +6,7 @@ package io.lockstep.core.types;
  */
 public final class RequestId
 {
-    /** Most characters of an id. Its field on the wire always has this length. */
+    /** Maximum length of an id in characters, and the fixed length of its SBE field. */
     public static final int MAX_LENGTH = 36;
 
     private static final long EVERY_BYTE = 0x0101_0101_0101_0101L;
@@ -19,14 +19,7 @@ public final class RequestId
     private int word4;
 
     /**
-     * Set all 36 bytes.
-     *
-     * @param word0 bytes 0 to 7, little-endian.
-     * @param word1 bytes 8 to 15.
-     * @param word2 bytes 16 to 23.
-     * @param word3 bytes 24 to 31.
-     * @param word4 bytes 32 to 35.
-     * @return this.
+     * Sets all 36 bytes from little-endian words: bytes 0 to 7 in {@code word0}, up to bytes 32 to 35 in {@code word4}.
      */
     public RequestId set(final long word0, final long word1, final long word2, final long word3, final int word4)
     {
@@ -38,71 +31,54 @@ public final class RequestId
         return this;
     }
 
-    /**
-     * @param other to copy.
-     * @return this.
-     */
     public RequestId set(final RequestId other)
     {
         return set(other.word0, other.word1, other.word2, other.word3, other.word4);
     }
 
-    /** @return this, empty. */
     public RequestId clear()
     {
         return set(0, 0, 0, 0, 0);
     }
 
-    /** @return whether it has no characters. An id that begins with a zero byte and goes on is not valid either. */
+    /** Whether all bytes are zero. An id with a leading zero byte and more characters is not empty, but invalid. */
     public boolean isEmpty()
     {
         return (word0 | word1 | word2 | word3 | word4) == 0;
     }
 
-    /** @return bytes 0 to 7. */
     public long word0()
     {
         return word0;
     }
 
-    /** @return bytes 8 to 15. */
     public long word1()
     {
         return word1;
     }
 
-    /** @return bytes 16 to 23. */
     public long word2()
     {
         return word2;
     }
 
-    /** @return bytes 24 to 31. */
     public long word3()
     {
         return word3;
     }
 
-    /** @return bytes 32 to 35. */
     public int word4()
     {
         return word4;
     }
 
-    /**
-     * @param other to compare with.
-     * @return whether both are the same id.
-     */
     public boolean isSame(final RequestId other)
     {
         return word0 == other.word0 && word1 == other.word1 && word2 == other.word2 &&
             word3 == other.word3 && word4 == other.word4;
     }
 
-    /**
-     * @param accountId that the id is unique for.
-     * @return a well mixed 64-bit hash of both.
-     */
+    /** Returns a well-mixed 64-bit hash of this id and the account that it is unique for. */
     public long hash(final long accountId)
     {
         long hash = Hashing64.mix(accountId, word0);
@@ -117,10 +93,8 @@ public final class RequestId
     }
 
     /**
-     * A valid id as a number of two longs, neither negative. It grows when a client counts its ids up, and a longer id
-     * has the greater number. Ids of more than 16 characters all have the number 0.
-     *
-     * @return the upper half of the number.
+     * Returns the upper half of a valid id's sort key, a number of two non-negative longs. The key grows when a client
+     * counts its ids up, and a longer id has the greater key. All ids of more than 16 characters have the key 0.
      */
     public long orderHigh()
     {
@@ -131,7 +105,7 @@ public final class RequestId
         return Long.reverseBytes(word0) >>> unusedBits(Long.reverseBytes(word1));
     }
 
-    /** @return the lower half of the number that {@link #orderHigh} describes. */
+    /** Returns the lower half of the sort key that {@link #orderHigh} describes. */
     public long orderLow()
     {
         if ((word2 | word3 | word4) != 0)
@@ -153,7 +127,7 @@ public final class RequestId
         return Long.numberOfTrailingZeros(word) & -Byte.SIZE;
     }
 
-    /** @return whether this is 1 to 36 of {@code A-Z a-z 0-9 - _ . : /} followed by nothing but zero bytes. */
+    /** Whether this is 1 to 36 of {@code A-Z a-z 0-9 - _ . : /} followed only by zero bytes. */
     public boolean isValid()
     {
         return word0 != 0 && areValid(word0, word1) && areValid(word1, word2) && ((word2 | word3 | word4) == 0 ||
@@ -186,12 +160,7 @@ public final class RequestId
         return (word + (128 - limit) * EVERY_BYTE) & TOP_BITS;
     }
 
-    /**
-     * Set from text. The hot path must not call it.
-     *
-     * @param text 0 to 36 ASCII characters.
-     * @return this.
-     */
+    /** Sets the id from 0 to 36 ASCII characters. Not for the hot path. */
     public RequestId set(final CharSequence text)
     {
         Invariants.require(text.length() <= MAX_LENGTH, "request id of at most 36 characters");
@@ -225,7 +194,6 @@ public final class RequestId
         return this;
     }
 
-    /** @return the characters, as a new string. */
     public String toString()
     {
         final StringBuilder text = new StringBuilder(MAX_LENGTH);

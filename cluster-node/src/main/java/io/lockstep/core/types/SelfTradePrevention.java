@@ -1,8 +1,7 @@
 package io.lockstep.core.types;
 
 /**
- * What happens when an account would trade with itself (FIX 2362).
- * The codes are those of the wire.
+ * The action when an order would trade with an order of the same account (FIX 2362). The codes match the SBE schema.
  */
 public enum SelfTradePrevention
 {
@@ -12,9 +11,9 @@ public enum SelfTradePrevention
     EXPIRE_TAKER(1),
     /** The resting order expires. */
     EXPIRE_MAKER(2),
-    /** Both expire. */
+    /** Both orders expire. */
     EXPIRE_BOTH(3),
-    /** Both shrink by the smaller of the two. */
+    /** Both orders are reduced by the smaller of their quantities. */
     DECREMENT(4);
 
     private static final SelfTradePrevention[] BY_CODE = new SelfTradePrevention[5];
@@ -34,16 +33,12 @@ public enum SelfTradePrevention
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static SelfTradePrevention of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

@@ -1,14 +1,11 @@
 package io.lockstep.core.types;
 
-/**
- * Direction of an order (FIX 54).
- * The codes are those of the wire.
- */
+/** Direction of an order (FIX 54). The codes match the SBE schema. */
 public enum Side
 {
-    /** Buys base with quote. */
+    /** Buys the base asset with the quote asset. */
     BUY(1),
-    /** Sells base for quote. */
+    /** Sells the base asset for the quote asset. */
     SELL(2);
 
     private static final Side[] BY_CODE = new Side[3];
@@ -28,16 +25,12 @@ public enum Side
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static Side of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

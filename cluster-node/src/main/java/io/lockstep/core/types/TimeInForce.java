@@ -1,18 +1,15 @@
 package io.lockstep.core.types;
 
-/**
- * How long an order stays active (FIX 59).
- * The codes are those of the wire.
- */
+/** How long an order stays active (FIX 59). The codes match the SBE schema. */
 public enum TimeInForce
 {
-    /** Until cancelled. */
+    /** Good till cancelled. */
     GTC(1),
-    /** Fills what it can now; the rest expires. */
+    /** Immediate or cancel: the unfilled remainder expires. */
     IOC(2),
-    /** All now or nothing. */
+    /** Fill or kill: fills completely at once, or expires. */
     FOK(3),
-    /** Until its expiry, on cluster time. */
+    /** Good till date: expires at a given cluster time. */
     GTD(4);
 
     private static final TimeInForce[] BY_CODE = new TimeInForce[5];
@@ -32,16 +29,12 @@ public enum TimeInForce
         this.code = code;
     }
 
-    /** @return the code on the wire. */
     public int code()
     {
         return code;
     }
 
-    /**
-     * @param code on the wire.
-     * @return the value, or null for an unknown code.
-     */
+    /** Returns the value for an SBE code, or null for an unknown code. */
     public static TimeInForce of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

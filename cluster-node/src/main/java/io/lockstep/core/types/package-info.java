@@ -1,4 +1,2 @@
-/**
- * Codes of the wire, limits, ids and arithmetic on money. This package imports no other package of the core.
- */
+/** Enums, limits, ids and arithmetic on money. This package imports no other package of the core. */
 package io.lockstep.core.types;

@@ -4,7 +4,7 @@ import io.lockstep.core.memory.Memory;
 import io.lockstep.core.memory.MemoryRecord;
 
 /**
- * A view of one balance's record. {@link #at} moves the view to another balance. Amounts are in minor units.
+ * A flyweight over one balance's off-heap record. {@link #at} moves it to another balance. Amounts are in minor units.
  */
 final class Balance extends MemoryRecord
 {
@@ -48,7 +48,7 @@ final class Balance extends MemoryRecord
         putLong(VERSION, version);
     }
 
-    /** From the lowest bit: asset id, account index, and the handle + 1 of the account's previous balance. */
+    /** Packed, from the lowest bit: asset id, account index, and the handle + 1 of the account's previous balance. */
     long ownerAndNext()
     {
         return getLong(OWNER_AND_NEXT);

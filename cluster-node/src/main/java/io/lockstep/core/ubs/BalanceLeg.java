@@ -1,7 +1,8 @@
 package io.lockstep.core.ubs;
 
 /**
- * A balance as it stood right after a change. The object is reused: it is valid until the next command.
+ * A balance as it stood right after one change, in minor units. The object is reused: it is valid until the next
+ * command.
  */
 public final class BalanceLeg
 {
@@ -17,29 +18,25 @@ public final class BalanceLeg
         return this;
     }
 
-    /**
-     * Set all values to 0, which means that there is no leg.
-     *
-     * @return this.
-     */
+    /** Empties the leg: all zeros mean that no balance changed. */
     public BalanceLeg clear()
     {
         return set(0, 0, 0);
     }
 
-    /** @return what may be traded or withdrawn, minor units. */
+    /** Returns the amount that may be traded or withdrawn. */
     public long available()
     {
         return available;
     }
 
-    /** @return what open orders and pending withdrawals reserve, minor units. */
+    /** Returns the amount reserved by open orders and pending withdrawals. */
     public long held()
     {
         return held;
     }
 
-    /** @return number of changes so far; 0 when there is no leg. */
+    /** Returns the number of changes of the balance so far; 0 for an empty leg. */
     public long version()
     {
         return version;

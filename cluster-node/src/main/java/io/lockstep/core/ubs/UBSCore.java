@@ -9,13 +9,14 @@ import io.lockstep.core.types.Invariants;
 import java.util.Arrays;
 
 /**
- * The User Balance Core: the only code that changes a balance.
+ * The User Balance Core: all accounts and balances, and the only code that changes a balance.
  * <p>
- * An account has an index and a balance has a handle. Both never change. An order carries the handles of its two
+ * An account has an index and a balance has a handle; neither ever changes. An order stores the handles of its two
  * balances, so a fill needs no look-up.
  * <p>
- * Callers must check {@link #available} first. A change that would make a balance negative is a broken invariant and
- * stops the node. Every change raises the balance's version by one.
+ * Amounts are in minor units, and positive unless stated otherwise. Every change raises the balance's version by one
+ * and writes the resulting balance to the {@code after} parameter. Callers must check {@link #available} first: a
+ * change that would make a balance negative breaks an invariant and stops the node.
  */
 public final class UBSCore
 {
@@ -46,16 +47,13 @@ public final class UBSCore
     private int accountCount;
     private int balanceCount;
 
-    /** @return a view of its own, for callers that read several accounts at a time. */
+    /** Creates a separate account flyweight, for callers that read several accounts at a time. */
     public Account newView()
     {
         return new Account(accounts);
     }
 
-    /**
-     * @param accountId any value.
-     * @return index of the account, or {@link #NO_ACCOUNT}.
-     */
+    /** Returns the index of the account, or {@link #NO_ACCOUNT}. */
     public int accountIndex(final long accountId)
     {
         final long hash = Hashing64.mix(0, accountId);
@@ -70,62 +68,41 @@ public final class UBSCore
         return NO_ACCOUNT;
     }
 
-    /**
-     * Find an account without reading its record.
-     *
-     * @param accountId any value.
-     * @return index of an account, most likely this one, or {@link #NO_ACCOUNT}.
-     */
+    /** For prefetching: returns the likely index of the account, or {@link #NO_ACCOUNT}, without reading a record. */
     public int peekAccount(final long accountId)
     {
         return (int)accountById.peek(Hashing64.mix(0, accountId)) - 1;
     }
 
-    /**
-     * @param accountId any value.
-     * @return the account, or null; valid until the next call of this class.
-     */
+    /** Returns the account, or null. The flyweight is valid until the next call on this class. */
     public Account account(final long accountId)
     {
         final int accountIndex = accountIndex(accountId);
         return NO_ACCOUNT == accountIndex ? null : view.at(accountIndex);
     }
 
-    /**
-     * @param accountIndex of an account that exists.
-     * @return the account; valid until the next call of this class.
-     */
+    /** Returns an existing account. The flyweight is valid until the next call on this class. */
     public Account accountAt(final int accountIndex)
     {
         return view.at(accountIndex);
     }
 
-    /** @return number of accounts. */
     public int accountCount()
     {
         return accountCount;
     }
 
-    /** @return number of balances. */
     public int balanceCount()
     {
         return balanceCount;
     }
 
-    /**
-     * @param count of balances.
-     * @return whether this many more balances can be opened.
-     */
     public boolean hasRoomFor(final int count)
     {
         return balanceCount <= ExchangeLimits.MAX_BALANCES - count;
     }
 
-    /**
-     * @param accountId  that does not exist.
-     * @param feeGroupId fee group; 0 pays the instrument's own rates.
-     * @return the new account; valid until the next call of this class.
-     */
+    /** Creates an account with an unused id. The flyweight is valid until the next call on this class. */
     public Account createAccount(final long accountId, final int feeGroupId)
     {
         Invariants.require(NO_ACCOUNT == accountIndex(accountId), "account is new");
@@ -135,11 +112,7 @@ public final class UBSCore
         return view.at(accountIndex).create(accountId, feeGroupId);
     }
 
-    /**
-     * @param accountIndex of the account that owns it.
-     * @param assetId      of the asset.
-     * @return handle of the balance, or {@link #NO_BALANCE}.
-     */
+    /** Returns the handle of the account's balance of an asset, or {@link #NO_BALANCE}. */
     public int balance(final int accountIndex, final int assetId)
     {
         final long owner = owner(accountIndex, assetId);
@@ -155,13 +128,7 @@ public final class UBSCore
         return NO_BALANCE;
     }
 
-    /**
-     * Find a balance without reading its record.
-     *
-     * @param accountIndex of the account that owns it.
-     * @param assetId      of the asset.
-     * @return handle of a balance, most likely this one, or {@link #NO_BALANCE}.
-     */
+    /** For prefetching: returns the likely handle of the balance, or {@link #NO_BALANCE}, without reading a record. */
     public int peekBalance(final int accountIndex, final int assetId)
     {
         return (int)balanceByOwner.peek(Hashing64.mix(0, owner(accountIndex, assetId))) - 1;
@@ -178,11 +145,8 @@ public final class UBSCore
     }
 
     /**
-     * List the balances of an account.
-     *
-     * @param accountIndex of the account that owns them.
-     * @param assetIds     set to their asset ids, ascending. Its length must be {@link ExchangeLimits#MAX_ASSETS}.
-     * @return number of balances.
+     * Writes the asset ids of an account's balances to the array, ascending, and returns their number. The array's
+     * length must be {@link ExchangeLimits#MAX_ASSETS}.
      */
     public int copyAssetIds(final int accountIndex, final int[] assetIds)
     {
@@ -197,11 +161,7 @@ public final class UBSCore
         return count;
     }
 
-    /**
-     * @param accountIndex of the account that owns it.
-     * @param assetId      of the asset.
-     * @return handle of the balance; a new one is zero and has version 0.
-     */
+    /** Returns the handle of a balance, creating it with zero amounts and version 0 if needed. */
     public int openBalance(final int accountIndex, final int assetId)
     {
         final int known = balance(accountIndex, assetId);
@@ -222,68 +182,42 @@ public final class UBSCore
         return handle;
     }
 
-    /**
-     * @param handle of a balance, or {@link #NO_BALANCE}.
-     * @return what may be traded or withdrawn, minor units.
-     */
+    /** Returns the amount that may be traded or withdrawn; 0 for {@link #NO_BALANCE}. */
     public long available(final int handle)
     {
         return NO_BALANCE == handle ? 0 : balance.at(handle).available();
     }
 
-    /**
-     * @param handle of a balance, or {@link #NO_BALANCE}.
-     * @return what is reserved, minor units.
-     */
+    /** Returns the reserved amount; 0 for {@link #NO_BALANCE}. */
     public long held(final int handle)
     {
         return NO_BALANCE == handle ? 0 : balance.at(handle).held();
     }
 
-    /**
-     * @param handle of a balance, or {@link #NO_BALANCE}.
-     * @return number of changes so far.
-     */
+    /** Returns the number of changes of the balance so far; 0 for {@link #NO_BALANCE}. */
     public long version(final int handle)
     {
         return NO_BALANCE == handle ? 0 : balance.at(handle).version();
     }
 
-    /**
-     * @param handle of a balance.
-     * @return asset that it counts.
-     */
     public int assetId(final int handle)
     {
         return (int)ownerAndNext(handle) & (1 << ASSET_BITS) - 1;
     }
 
-    /**
-     * @param assetId of an asset that exists.
-     * @return deposits less withdrawals, which equals the sum of all balances of the asset.
-     */
+    /** Returns an asset's deposits less withdrawals, which equals the sum of all its balances. */
     public long netDeposits(final int assetId)
     {
         return netDeposits[assetId];
     }
 
-    /**
-     * @param assetId of an asset that exists.
-     * @param amount  positive.
-     * @return whether the sum of all balances of the asset still fits in a long after this deposit.
-     */
+    /** Whether the sum of all balances of the asset still fits in a long after this deposit. */
     public boolean canDeposit(final int assetId, final long amount)
     {
         return netDeposits[assetId] <= Long.MAX_VALUE - amount;
     }
 
-    /**
-     * Add money that comes from outside the exchange.
-     *
-     * @param handle of the balance.
-     * @param amount positive. {@link #canDeposit} must allow it.
-     * @param after  set to the balance after it.
-     */
+    /** Credits money from outside the exchange. {@link #canDeposit} must allow the amount. */
     public void deposit(final int handle, final long amount, final BalanceLeg after)
     {
         Invariants.require(amount > 0 && canDeposit(assetId(handle), amount), "deposit was checked");
@@ -291,13 +225,7 @@ public final class UBSCore
         change(handle, amount, 0, after);
     }
 
-    /**
-     * Take money that leaves the exchange.
-     *
-     * @param handle of the balance.
-     * @param amount positive, at most what is available.
-     * @param after  set to the balance after it.
-     */
+    /** Debits available money that leaves the exchange. */
     public void withdraw(final int handle, final long amount, final BalanceLeg after)
     {
         Invariants.require(amount > 0, "withdrawal is positive");
@@ -305,50 +233,27 @@ public final class UBSCore
         change(handle, -amount, 0, after);
     }
 
-    /**
-     * Read a balance without changing it.
-     *
-     * @param handle of the balance.
-     * @param as     set to the balance.
-     */
+    /** Copies a balance to {@code as} without changing it. */
     public void read(final int handle, final BalanceLeg as)
     {
         as.set(available(handle), held(handle), version(handle));
     }
 
-    /**
-     * Reserve money for an order or a withdrawal.
-     *
-     * @param handle of the balance.
-     * @param amount positive, at most what is available.
-     * @param after  set to the balance after it.
-     */
+    /** Reserves available money for an order or a withdrawal. */
     public void hold(final int handle, final long amount, final BalanceLeg after)
     {
         Invariants.require(amount > 0, "hold is positive");
         change(handle, -amount, amount, after);
     }
 
-    /**
-     * Make reserved money available again.
-     *
-     * @param handle of the balance.
-     * @param amount positive, at most what is held.
-     * @param after  set to the balance after it.
-     */
+    /** Makes held money available again. */
     public void release(final int handle, final long amount, final BalanceLeg after)
     {
         Invariants.require(amount > 0, "release is positive");
         change(handle, amount, -amount, after);
     }
 
-    /**
-     * Take reserved money that leaves the exchange.
-     *
-     * @param handle of the balance.
-     * @param amount positive, at most what is held.
-     * @param after  set to the balance after it.
-     */
+    /** Debits held money that leaves the exchange. */
     public void withdrawHeld(final int handle, final long amount, final BalanceLeg after)
     {
         Invariants.require(amount > 0, "withdrawal is positive");
@@ -356,40 +261,21 @@ public final class UBSCore
         change(handle, 0, -amount, after);
     }
 
-    /**
-     * Take money for another account. {@link #transferIn} of the same amount must follow.
-     *
-     * @param handle of the payer's balance.
-     * @param amount positive, at most what is available.
-     * @param after  set to the balance after it.
-     */
+    /** Debits the payer of a transfer. {@link #transferIn} of the same amount must follow. */
     public void transferOut(final int handle, final long amount, final BalanceLeg after)
     {
         Invariants.require(amount > 0, "transfer is positive");
         change(handle, -amount, 0, after);
     }
 
-    /**
-     * Add money that {@link #transferOut} took from another account.
-     *
-     * @param handle of the payee's balance.
-     * @param amount positive, the same as {@link #transferOut} took.
-     * @param after  set to the balance after it.
-     */
+    /** Credits the payee with the amount that {@link #transferOut} debited. */
     public void transferIn(final int handle, final long amount, final BalanceLeg after)
     {
         Invariants.require(amount > 0, "transfer is positive");
         change(handle, amount, 0, after);
     }
 
-    /**
-     * Replace a reserved amount by another one.
-     *
-     * @param handle    of the balance.
-     * @param oldAmount positive, reserved so far.
-     * @param newAmount positive, at most the available amount plus the old one.
-     * @param after     set to the balance after it.
-     */
+    /** Replaces a hold. The new amount may be at most the available amount plus the old hold. */
     public void rehold(final int handle, final long oldAmount, final long newAmount, final BalanceLeg after)
     {
         Invariants.require(oldAmount > 0 && newAmount > 0, "hold is positive");
@@ -397,12 +283,8 @@ public final class UBSCore
     }
 
     /**
-     * Pay for a fill with reserved money.
-     *
-     * @param handle of the payer's balance.
-     * @param amount positive, paid.
-     * @param refund not negative. It was reserved for this fill but is not needed, so it becomes available.
-     * @param after  set to the balance after it.
+     * Pays for a fill from held money. The refund, which may be 0, is the unused part of the hold and becomes
+     * available.
      */
     public void settleDebit(final int handle, final long amount, final long refund, final BalanceLeg after)
     {
@@ -410,13 +292,7 @@ public final class UBSCore
         change(handle, refund, -(amount + refund), after);
     }
 
-    /**
-     * Add what a fill or a fee pays. A negative amount takes a rebate from revenue.
-     *
-     * @param handle of the receiver's balance.
-     * @param amount received; negative only for a rebate.
-     * @param after  set to the balance after it.
-     */
+    /** Credits the proceeds of a fill, or a fee. A negative amount pays a rebate from the revenue account. */
     public void settleCredit(final int handle, final long amount, final BalanceLeg after)
     {
         change(handle, amount, 0, after);
@@ -433,28 +309,14 @@ public final class UBSCore
         after.set(available, held, version);
     }
 
-    /**
-     * Restore an account's counters from a snapshot.
-     *
-     * @param accountIndex           of an account that was just created.
-     * @param accountSeq             of its last report.
-     * @param forgottenRequestTimeNs latest request time among its orders that are no longer remembered.
-     */
+    /** Restores the counters of a newly created account from a snapshot. */
     public void restore(final int accountIndex, final long accountSeq, final long forgottenRequestTimeNs)
     {
         view.at(accountIndex).accountSeq(accountSeq);
         view.onOrderForgotten(forgottenRequestTimeNs);
     }
 
-    /**
-     * Restore a balance from a snapshot.
-     *
-     * @param accountIndex of the account that owns it.
-     * @param assetId      of the asset.
-     * @param available    minor units, not negative.
-     * @param held         minor units, not negative.
-     * @param version      not negative; 0 for a balance that never changed.
-     */
+    /** Restores a balance from a snapshot. No value may be negative; version 0 means that it never changed. */
     public void restoreBalance(
         final int accountIndex, final int assetId, final long available, final long held, final long version)
     {
@@ -467,13 +329,13 @@ public final class UBSCore
         netDeposits[assetId] += available + held;
     }
 
-    /** @return bytes that the records of accounts and balances take. */
+    /** Returns the off-heap bytes used by the records of accounts and balances. */
     public long recordBytes()
     {
         return (long)accountCount * Account.LENGTH + (long)balanceCount * Balance.LENGTH;
     }
 
-    /** @return indexes of all accounts, sorted by account id. The method allocates. */
+    /** Returns the indexes of all accounts in a new array, sorted by account id. */
     public int[] accountsById()
     {
         final long[] ids = new long[accountCount];

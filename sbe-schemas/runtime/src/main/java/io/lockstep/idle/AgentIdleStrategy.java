@@ -8,13 +8,13 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Parks a thread that uses a media driver until another thread of its {@link WakeupGroup} has work for it. It waits for
- * no lock, reads no clock and allocates nothing. Set it up before its thread starts.
+ * Parks an agent's thread until another thread of its {@link WakeupGroup} has work for it. It takes no lock, reads no
+ * clock and allocates nothing. Configure it before the thread starts.
  */
 public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
 {
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    /** Fewer messages than fill a receiver window, so flow control sees progress before the sender stalls. */
+    /** Less than a receiver window of messages, so that flow control sees progress before the sender stalls. */
     private static final int BROADCAST_WORK_COUNT = 64;
 
     private final WakeupGroup group;
@@ -32,10 +32,7 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
         onWork = (workCount) -> {};
     }
 
-    /**
-     * @param wakeConsumers takes the work count of a duty cycle, and wakes the threads that read its output.
-     * @return this.
-     */
+    /** Sets a callback that receives each duty cycle's positive work count, and wakes the consumers of its output. */
     public AgentIdleStrategy onWork(final IntConsumer wakeConsumers)
     {
         onWork = wakeConsumers;
@@ -43,8 +40,8 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
     }
 
     /**
-     * @param untilDeadlineNs is asked before each sleep, and can only shorten it.
-     * @return this.
+     * Sets a supplier of the time until the agent's next deadline. It is called before each sleep and can only shorten
+     * it.
      */
     public AgentIdleStrategy timeoutNs(final LongSupplier untilDeadlineNs)
     {
@@ -53,10 +50,8 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
     }
 
     /**
-     * A consumer's progress is work for a back-pressured producer, so all threads are woken now and then.
-     *
-     * @param workCount between two such broadcasts, for an agent that does not count messages.
-     * @return this.
+     * Sets the work count after which all threads of the group are woken, because a consumer's progress may unblock a
+     * back-pressured producer. Override the default for an agent whose work count is not in messages.
      */
     public AgentIdleStrategy broadcastEvery(final int workCount)
     {
@@ -74,7 +69,8 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
     {
         if (workCount <= 0)
         {
-            // A poll that passes the padding at the end of a term reports no work, although a message may follow.
+            // Sleep only after two empty cycles: a poll that skips term padding reports no work, although a message may
+            // follow.
             if (wasLastCycleEmpty)
             {
                 sleep(Math.min(timeoutNs.getAsLong(), group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs()));
@@ -93,7 +89,7 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
         }
     }
 
-    /** A wait within a duty cycle, for a condition that no thread signals. */
+    /** Waits within a duty cycle for a condition that no thread signals, so it switches the group to polling. */
     @Override
     public void idle()
     {

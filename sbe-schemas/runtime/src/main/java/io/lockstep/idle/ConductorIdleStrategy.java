@@ -4,14 +4,12 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * Parks a thread that serves control traffic only: a client's conductor, or the driver's executor.
- */
+/** Parks a thread that handles only control traffic: an Aeron client's conductor, or the driver's executor. */
 final class ConductorIdleStrategy extends Sleeper implements IdleStrategy
 {
-    /** Aeron's default. Only the clients of another process's driver depend on it. */
+    /** Aeron's default. It matters only when the media driver runs in another process. */
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(16);
-    /** Keep-alives are due twice a second, and closing waits for the end of a sleep. */
+    /** Keep-alives are due twice a second, and closing a client waits for the current sleep to end. */
     private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final WakeupGroup group;
@@ -29,7 +27,7 @@ final class ConductorIdleStrategy extends Sleeper implements IdleStrategy
             idle();
             return;
         }
-        // The driver waits for the executor's result, and a slow name lookup outlasts the polling.
+        // The driver waits for the executor's result, and a slow DNS lookup can outlast the polling period.
         group.wakeDriver();
         if (group.isPolling())
         {

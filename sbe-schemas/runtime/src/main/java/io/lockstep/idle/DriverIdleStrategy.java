@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class DriverIdleStrategy implements IdleStrategy
 {
-    /** Polling goes on this long after its last cause: the steps of a handshake follow each other sooner. */
+    /** Polling continues this long after its last trigger, which covers the gaps between the steps of a handshake. */
     private static final long POLLING_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     /** Half of the smallest publication window, so a back-pressured publisher is woken before its window is empty. */
@@ -34,7 +34,7 @@ final class DriverIdleStrategy implements IdleStrategy
     public void idle(final int workCount)
     {
         final boolean hasControlTraffic = monitor.takeControlTraffic();
-        // While the group polls, the counters of the last scan may have been reused for something else.
+        // While the group polls, the counter ids from the last scan may be stale.
         final boolean hasGap = 0 == workCount && !group.isPolling() && monitor.hasGap();
         if (group.takePollingRequest() || hasControlTraffic || hasGap)
         {
@@ -50,7 +50,7 @@ final class DriverIdleStrategy implements IdleStrategy
         {
             pollingDeadlineNs = System.nanoTime() + POLLING_PERIOD_NS;
             group.isPolling(!monitor.scan(group::isMember));
-            // A request that came meanwhile has woken nobody.
+            // A polling request that arrived during the scan did not wake the driver, so run another cycle.
             group.wakeDriver();
         }
 

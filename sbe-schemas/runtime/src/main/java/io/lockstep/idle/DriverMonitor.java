@@ -14,10 +14,7 @@ import org.agrona.concurrent.status.CountersReader;
 import java.nio.ByteBuffer;
 import java.util.function.LongPredicate;
 
-/**
- * Reads from a media driver's CnC file whether it has work that no socket and no signal announces. Used by the driver's
- * thread.
- */
+/** Reads a media driver's CnC file to detect work that no socket or signal announces. Used by the driver's thread. */
 final class DriverMonitor
 {
     private final ManyToOneRingBuffer commands;
@@ -39,7 +36,7 @@ final class DriverMonitor
         shortSends = context.systemCounters().get(SystemCounterDescriptor.SHORT_SENDS);
     }
 
-    /** Whether a client has sent a command, or the driver a response or a notice, since the last call. */
+    /** Whether a client has sent a command, or the driver a response or notification, since the last call. */
     boolean takeControlTraffic()
     {
         final long before = controlPosition;
@@ -57,7 +54,7 @@ final class DriverMonitor
         return before != shortSendCount;
     }
 
-    /** Whether an image of the last {@link #scan} misses data, so that NAK timers run. */
+    /** Whether an image found by the last {@link #scan} has a gap, so that NAK timers are running. */
     boolean hasGap()
     {
         return sum(highWatermarks) != sum(rebuildPositions);
@@ -74,9 +71,8 @@ final class DriverMonitor
     }
 
     /**
-     * Find the images anew. They and the clients change only with control traffic.
-     *
-     * @return whether every client is a member.
+     * Rescans the counters for images and clients, which change only with control traffic. Returns whether every client
+     * is a member of the group.
      */
     boolean scan(final LongPredicate isMember)
     {

@@ -5,12 +5,12 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 
 /**
- * Aeron reads every socket in every duty cycle. This flag spares the system call unless the last select has found the
- * socket readable. The driver selects between any two cycles. Used by the driver's thread.
+ * Tracks whether the last select found a socket readable. Aeron reads every socket in every duty cycle, and this flag
+ * avoids the system call for idle ones. The driver selects between any two cycles. Used by the driver's thread.
  */
 final class Readiness
 {
-    /** Null when nothing selects. */
+    /** Null when the driver does not use a selector. */
     private SelectionKey key;
     private boolean isReadable;
 
@@ -26,7 +26,9 @@ final class Readiness
         return mayRead;
     }
 
-    /** Leaves datagrams in the socket's buffer until {@link #resume}. Returns false when that is not possible. */
+    /**
+     * Leaves datagrams in the socket's buffer until {@link #resume}. Returns false when the socket cannot be paused.
+     */
     boolean pause()
     {
         return select(0);

@@ -5,9 +5,9 @@ import org.agrona.concurrent.NanoClock;
 import java.util.function.IntConsumer;
 
 /**
- * Interrupt moderation for one stream. When its datagrams overlap, the driver stops reading their socket for an
- * interval, and then hands the consumer all that the kernel has buffered at once. A datagram that arrives alone ends
- * the moderation, so a sender with one request in flight never waits. Used by the driver's thread.
+ * Interrupt moderation for one stream. When its datagrams arrive in bursts, the driver stops reading their socket for
+ * an interval, then hands the consumer the kernel's whole backlog at once. A single datagram ends the moderation, so a
+ * sender with one request in flight never waits. Used by the driver's thread.
  */
 final class ReceiveCoalescer
 {
@@ -50,7 +50,10 @@ final class ReceiveCoalescer
         wakeConsumers.accept(datagramStreamId);
     }
 
-    /** Ends a pause that is over. A driver that never runs out of work must not starve the stream. */
+    /**
+     * Ends an expired pause. This also runs in busy cycles, so that a driver that is never idle cannot starve the
+     * stream.
+     */
     void onWork()
     {
         if (isPaused && clock.nanoTime() - resumeNs >= 0)
@@ -61,7 +64,7 @@ final class ReceiveCoalescer
         }
     }
 
-    /** Returns how long the driver may sleep. */
+    /** Returns the nanoseconds that the driver may sleep. */
     long onIdle()
     {
         if (isDraining && datagramsSinceIdle > 0)

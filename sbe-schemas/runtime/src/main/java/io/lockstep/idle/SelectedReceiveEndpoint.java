@@ -13,21 +13,12 @@ import org.agrona.concurrent.status.AtomicCounter;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
-/**
- * A subscription's socket that wakes the driver, and then the threads that read the stream.
- */
+/** A subscription's UDP endpoint that wakes the driver through its selector, and then the stream's consumers. */
 public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
 {
     private final WakeupGroup group;
     private final Readiness readiness = new Readiness();
 
-    /**
-     * @param channel    as Aeron passes it.
-     * @param dispatcher as Aeron passes it.
-     * @param status     as Aeron passes it.
-     * @param context    as Aeron passes it.
-     * @param group      of the driver.
-     */
     public SelectedReceiveEndpoint(
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
@@ -46,7 +37,7 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
         readiness.watch(group.driver(), receiveDatagramChannel());
     }
 
-    /** A follower that had to catch up receives the log through such a socket from then on. */
+    /** A follower that had to catch up receives the log through a destination's socket from then on. */
     @Override
     public int addDestination(final ReceiveDestinationTransport transport)
     {

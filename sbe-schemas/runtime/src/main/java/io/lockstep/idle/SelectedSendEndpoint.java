@@ -8,20 +8,12 @@ import org.agrona.concurrent.status.AtomicCounter;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
-/**
- * A publication's socket that wakes the driver for status messages and NAKs.
- */
+/** A publication's UDP endpoint that wakes the driver through its selector for status messages and NAKs. */
 public class SelectedSendEndpoint extends SendChannelEndpoint
 {
     private final WakeupGroup group;
     private final Readiness readiness = new Readiness();
 
-    /**
-     * @param channel as Aeron passes it.
-     * @param status  as Aeron passes it.
-     * @param context as Aeron passes it.
-     * @param group   of the driver.
-     */
     public SelectedSendEndpoint(
         final UdpChannel channel,
         final AtomicCounter status,

@@ -4,9 +4,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Blocks one consumer thread until a producer signals. A signal that comes while the consumer is awake cancels its next
- * sleep, so none is lost between a poll that found nothing and the sleep. It costs the producer a system call only when
- * the consumer sleeps.
+ * Blocks one consumer thread until a producer signals. A signal that arrives while the consumer is awake cancels its
+ * next sleep, so no wake-up is lost between an empty poll and the sleep. The producer makes a system call only when the
+ * consumer is asleep.
  */
 public class Sleeper
 {
@@ -17,7 +17,7 @@ public class Sleeper
     private final AtomicInteger state = new AtomicInteger();
     private volatile Thread thread;
 
-    /** Any thread calls this after it has published the work. */
+    /** Wakes the consumer. Any thread may call this after publishing work. */
     public final void wake()
     {
         if (ASLEEP == state.getAndSet(SIGNALLED))
@@ -26,11 +26,7 @@ public class Sleeper
         }
     }
 
-    /**
-     * It may return early, so the consumer polls in a loop.
-     *
-     * @param timeoutNs of the sleep.
-     */
+    /** Sleeps until a signal or the timeout. It may return spuriously, so the consumer must poll in a loop. */
     public final void sleep(final long timeoutNs)
     {
         final Thread current = Thread.currentThread();
@@ -39,7 +35,7 @@ public class Sleeper
             thread = current;
         }
         block(state.compareAndSet(AWAKE, ASLEEP) ? timeoutNs : 0);
-        // The swap makes the work behind a discarded signal visible to the next poll.
+        // An atomic swap, not a plain store, so that the next poll sees the work of a signal that this discards.
         state.getAndSet(AWAKE);
     }
 

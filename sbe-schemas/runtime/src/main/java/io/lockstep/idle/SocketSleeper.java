@@ -18,13 +18,13 @@ import java.util.function.Consumer;
  * Blocks a media driver's thread until a socket is readable or a client signals.
  * <p>
  * Signals go through pipes. {@link Selector#wakeup()} holds a monitor that the woken thread needs at once, which costs
- * two more context switches whenever that thread preempts the caller. A channel has a lock too, so a caller claims a
+ * two more context switches whenever that thread preempts the caller. A channel has a lock too, so each caller claims a
  * pipe for itself and never waits for another caller.
  */
 final class SocketSleeper extends Sleeper
 {
     private static final long MS_IN_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** As many as a node has threads that signal. */
+    /** One pipe for each of a node's signalling threads. */
     private static final int PIPE_COUNT = 4;
 
     private final Consumer<SelectionKey> onSelected = (key) -> ((Runnable)key.attachment()).run();
@@ -58,9 +58,8 @@ final class SocketSleeper extends Sleeper
     }
 
     /**
-     * A channel stays registered until it is closed.
-     *
-     * @return null when the driver has another idle strategy, so that nothing selects.
+     * Registers a channel until it is closed. Returns null when the driver has another idle strategy, and so no
+     * selector.
      */
     SelectionKey register(final SelectableChannel channel, final Runnable onReadable)
     {
@@ -136,7 +135,7 @@ final class SocketSleeper extends Sleeper
         }
     }
 
-    /** A closed socket keeps its port for as long as a selector holds its key. */
+    /** Closes the selector too, because a closed socket keeps its port while a selector holds its key. */
     void close()
     {
         CloseHelper.quietClose(selector);

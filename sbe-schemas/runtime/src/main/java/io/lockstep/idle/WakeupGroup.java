@@ -16,18 +16,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
 /**
- * A media driver and the threads of this process that use it. They sleep, and wake each other for every message.
+ * A media driver and the threads of this process that use it. They block when idle, and wake each other for every
+ * message.
  * <p>
- * Aeron's control paths have steps that nothing signals, so the group polls while one of them may run, and a little
- * longer: after a client's command, at the start and the end of a stream, during loss, and on request. It also polls
- * while the driver has a client that is no member, since another process cannot signal. Such a client's first command
- * waits for the end of one sleep.
+ * Aeron's control paths have steps that nothing signals, so the group polls while one may be running and shortly after:
+ * following a client command, at the start and end of a stream, during loss recovery, and on request. It also polls
+ * while the driver has a non-member client, because another process cannot signal. Such a client's first command waits
+ * for one sleep to end.
  * <p>
  * Thread safe.
  */
 public final class WakeupGroup
 {
-    /** Half of Aeron's heartbeat interval, and of the duty cycle that its counters report as too long. */
+    /** Half of Aeron's heartbeat interval, and half of the cycle time threshold that its counters report. */
     public static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final Map<File, WakeupGroup> RUNNING = new ConcurrentHashMap<>();
@@ -37,28 +38,25 @@ public final class WakeupGroup
     private final ReceiveCoalescer coalescer = new ReceiveCoalescer(this::onData, System::nanoTime);
     private final Set<Long> memberIds = ConcurrentHashMap.newKeySet();
     private final List<Sleeper> conductors = new CopyOnWriteArrayList<>();
-    /** Copied on write, so that a loop over it takes no lock and no iterator. */
+    /** Copy-on-write, so that iterating needs no lock and no iterator. */
     private volatile AgentIdleStrategy[] agents = {};
     private volatile boolean isPolling = true;
     private volatile boolean isPollingRequested = true;
 
-    /** A group whose threads sleep for {@link #MAX_SLEEP_NS} at most. */
     public WakeupGroup()
     {
         this(MAX_SLEEP_NS);
     }
 
-    /**
-     * @param maxSleepNs bounds the delay of timers. No message waits for it.
-     */
+    /** {@code maxSleepNs} bounds the delay of timers. Messages wake their consumer and never wait for it. */
     public WakeupGroup(final long maxSleepNs)
     {
         this.maxSleepNs = maxSleepNs;
     }
 
     /**
-     * @param aeronDirectoryName of a media driver.
-     * @return its group. If it has none in this process, a group without a driver, which always polls.
+     * Returns the group of the media driver with this directory. For a driver in another process, returns a driverless
+     * group that always polls.
      */
     public static WakeupGroup of(final String aeronDirectoryName)
     {
@@ -67,10 +65,8 @@ public final class WakeupGroup
     }
 
     /**
-     * Make a driver the one of this group. Endpoints that replace those set here must extend them.
-     *
-     * @param context of the driver, with its shared thread's factory if it has one.
-     * @return the same, ready to launch.
+     * Configures a media driver as this group's driver, and returns the context. Set a custom shared thread factory
+     * before this call. Custom channel endpoints must extend the ones installed here.
      */
     public MediaDriver.Context configure(final MediaDriver.Context context)
     {
@@ -94,10 +90,10 @@ public final class WakeupGroup
     }
 
     /**
-     * Receive a stream in batches while its datagrams overlap. Call this before the driver starts.
+     * Receives a stream in batches while its datagrams arrive in bursts. Call this before the driver starts.
      *
-     * @param streamId   of the stream, which must have a socket of its own.
-     * @param intervalNs between two batches; 0 receives each datagram at once.
+     * @param streamId the stream, which must have its own socket.
+     * @param intervalNs time between batches; 0 receives each datagram at once.
      */
     public void coalesce(final int streamId, final long intervalNs)
     {
@@ -124,12 +120,7 @@ public final class WakeupGroup
         };
     }
 
-    /**
-     * Connect a client as a {@linkplain #addMember member}, with a conductor that sleeps too.
-     *
-     * @param context of the client.
-     * @return the client.
-     */
+    /** Connects an Aeron client as a {@linkplain #addMember member}, with a conductor that blocks when idle. */
     public Aeron connect(final Aeron.Context context)
     {
         final ConductorIdleStrategy conductor = new ConductorIdleStrategy(this);
@@ -147,17 +138,16 @@ public final class WakeupGroup
         return aeron;
     }
 
-    /**
-     * @param client whose threads wake the consumer of every message that they publish.
-     */
+    /** Declares that a client's threads wake the consumer of every message they publish, so it needs no polling. */
     public void addMember(final Aeron client)
     {
         memberIds.add(client.clientId());
     }
 
     /**
-     * @param streams tells the ids of the streams whose datagrams wake the thread.
-     * @return an idle strategy for one thread, which lives as long as the group.
+     * Creates the idle strategy for one agent thread. It stays registered for the life of the group.
+     *
+     * @param streams selects the stream ids whose datagrams wake the thread.
      */
     public synchronized AgentIdleStrategy newAgent(final IntPredicate streams)
     {
@@ -174,7 +164,7 @@ public final class WakeupGroup
         driver.wake();
     }
 
-    /** Have all threads poll for a while. */
+    /** Makes all threads of the group poll for a short period. */
     public void startPolling()
     {
         if (!isPollingRequested)
@@ -187,9 +177,6 @@ public final class WakeupGroup
         }
     }
 
-    /**
-     * @return false while the threads sleep until they are woken.
-     */
     public boolean isPolling()
     {
         return isPolling;

@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Aeron's counters under Aeron's own names: those of {@link AeronCounters} without {@code _TYPE_ID}, and those of
- * {@link SystemCounterDescriptor} after {@code driver_}. Counters of single streams, sessions and recordings are left
- * to {@code AeronStat}. Reads shared memory, so Aeron's threads do nothing for it.
+ * Exports Aeron's counters as metrics, under Aeron's own names: those of {@link AeronCounters} without {@code
+ * _TYPE_ID}, and those of {@link SystemCounterDescriptor} prefixed with {@code driver_}. Per-stream, per-session and
+ * per-recording counters are left to {@code AeronStat}. It reads shared memory, so it costs Aeron's threads nothing.
  */
 public final class AeronMetrics
 {
@@ -116,28 +116,19 @@ public final class AeronMetrics
         return new Metric(name, Metric.Type.UNTYPED, help, List.of());
     }
 
-    /**
-     * @return the metrics of a process that has a media driver.
-     */
+    /** Returns the metrics of any process with a media driver. */
     public static List<Metric> ofDriver()
     {
         return DRIVER.all();
     }
 
-    /**
-     * @return the metrics that a node has beside those of its media driver.
-     */
+    /** Returns the archive and cluster metrics, which only a node has. */
     public static List<Metric> ofCluster()
     {
         return CLUSTER.all();
     }
 
-    /**
-     * Add the values of all counters that are there and that the process has declared.
-     *
-     * @param counters of a media driver.
-     * @param scrape   to add them to.
-     */
+    /** Adds the value of each existing counter whose metric the scrape declares. */
     public static void add(final CountersReader counters, final Scrape scrape)
     {
         counters.forEach((counterId, typeId, key, label) ->

@@ -4,9 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Durations, counted by their length. Any thread may record and read. Recording allocates nothing.
- */
+/** A latency histogram with fixed buckets. Thread safe; recording allocates nothing. */
 public final class Histogram
 {
     private static final long[] BOUNDS_US = {
@@ -16,9 +14,7 @@ public final class Histogram
     private final AtomicLongArray counts = new AtomicLongArray(BOUNDS_US.length + 1);
     private final LongAdder sumNs = new LongAdder();
 
-    /**
-     * @param durationNs of something that has ended. One below 0, from a clock that was set back, counts as 0.
-     */
+    /** Records a duration. A negative one, from a clock that was set back, counts as 0. */
     public void record(final long durationNs)
     {
         final long ns = Math.max(0, durationNs);

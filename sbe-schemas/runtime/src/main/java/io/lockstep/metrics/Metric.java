@@ -3,27 +3,26 @@ package io.lockstep.metrics;
 import java.util.List;
 
 /**
- * One metric of a process.
+ * The declaration of one Prometheus metric.
  *
- * @param name   of it, with its unit.
- * @param type   of it.
- * @param help   what it means.
- * @param labels that tell its series apart.
+ * @param name including its unit.
+ * @param help text for the HELP line and the manual.
+ * @param labels names of the labels that distinguish its series.
  */
 public record Metric(String name, Type type, String help, List<String> labels)
 {
-    /** What Prometheus calls the kinds of metrics. */
+    /** Prometheus metric types. */
     public enum Type
     {
-        /** Only grows, until the process starts again. */
+        /** Only increases, until the process restarts. */
         COUNTER,
         /** Goes up and down. */
         GAUGE,
-        /** Counts values by their size. */
+        /** Counts observations in buckets. */
         HISTOGRAM,
         /** A count and a sum. */
         SUMMARY,
-        /** Aeron's own, which may be either of the first two. */
+        /** An Aeron counter, which may behave as a counter or a gauge. */
         UNTYPED
     }
 }

@@ -17,40 +17,19 @@ public final class MetricList
 
     private final Map<String, Metric> byName = new LinkedHashMap<>();
 
-    /**
-     * Declare a metric that only grows.
-     *
-     * @param name   of it, which ends in {@code _total}.
-     * @param help   what it counts.
-     * @param labels of its series.
-     * @return the metric.
-     */
+    /** Declares a counter. Its name must end in {@code _total}. */
     public Metric counter(final String name, final String help, final String... labels)
     {
         return add(new Metric(name, Metric.Type.COUNTER, help, List.of(labels)));
     }
 
-    /**
-     * Declare a metric that goes up and down.
-     *
-     * @param name   of it, with its unit.
-     * @param help   what it shows.
-     * @param labels of its series.
-     * @return the metric.
-     */
+    /** Declares a gauge. Its name should include the unit. */
     public Metric gauge(final String name, final String help, final String... labels)
     {
         return add(new Metric(name, Metric.Type.GAUGE, help, List.of(labels)));
     }
 
-    /**
-     * Declare a metric that counts values by their size.
-     *
-     * @param name   of it, with its unit.
-     * @param help   what is measured.
-     * @param labels of its series.
-     * @return the metric.
-     */
+    /** Declares a histogram. Its name should include the unit. */
     public Metric histogram(final String name, final String help, final String... labels)
     {
         return add(new Metric(name, Metric.Type.HISTOGRAM, help, List.of(labels)));
@@ -65,29 +44,19 @@ public final class MetricList
         return metric;
     }
 
-    /**
-     * Take over the metrics of another list.
-     *
-     * @param others to add.
-     * @return this.
-     */
     public MetricList addAll(final List<Metric> others)
     {
         others.forEach(this::add);
         return this;
     }
 
-    /**
-     * @return all metrics, in the order in which they were declared.
-     */
+    /** Returns all metrics in declaration order. */
     public List<Metric> all()
     {
         return Collections.unmodifiableList(new ArrayList<>(byName.values()));
     }
 
-    /**
-     * @return every metric with its type, labels and meaning, for {@code --metrics}.
-     */
+    /** Returns the text of {@code --metrics}: every metric with its type, labels and description. */
     public String help()
     {
         final StringBuilder text = new StringBuilder();
@@ -106,9 +75,7 @@ public final class MetricList
         return text.toString();
     }
 
-    /**
-     * @return the same as a table in Markdown.
-     */
+    /** Returns the content of {@link #help} as a Markdown table. */
     public String markdown()
     {
         final StringBuilder text = new StringBuilder("| metric | type | what it means |\n|---|---|---|\n");

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What every process tells of its JVM, its memory and its disks. The names of {@code jvm_} and {@code process_} are
- * those of Prometheus' own Java client, so that dashboards for it work.
+ * The JVM, memory and disk metrics that every process exports. The {@code jvm_} and {@code process_} names match
+ * Prometheus' own Java client, so that its dashboards work.
  */
 public final class ProcessMetrics
 {
@@ -50,27 +50,17 @@ public final class ProcessMetrics
 
     private final Map<String, Path> folders;
 
-    /**
-     * @param folders whose disks are watched, by the name of the setting that names them.
-     */
+    /** {@code folders} has the folders whose disks are monitored, keyed by the name of their setting. */
     public ProcessMetrics(final Map<String, Path> folders)
     {
         this.folders = new TreeMap<>(folders);
     }
 
-    /**
-     * @return the metrics, for the list of a process.
-     */
     public static List<Metric> all()
     {
         return LIST.all();
     }
 
-    /**
-     * Add the values.
-     *
-     * @param scrape to add them to.
-     */
     public void addTo(final Scrape scrape)
     {
         addMemory(scrape, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage(), "heap");
@@ -119,7 +109,7 @@ public final class ProcessMetrics
         }
         catch (final IOException | UncheckedIOException ex)
         {
-            // The folder is not there yet, or not any more: the value is left out.
+            // The folder does not exist: the value is left out.
         }
     }
 
@@ -127,7 +117,7 @@ public final class ProcessMetrics
     {
         try (Stream<Path> files = Files.walk(folder))
         {
-            // A file that was deleted meanwhile has no size.
+            // A file that is deleted during the walk counts as 0 bytes.
             return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
         }
     }

@@ -9,7 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The values of all metrics at one time, written as Prometheus reads them (text format 0.0.4). One thread.
+ * One snapshot of all metric values, in Prometheus text format 0.0.4. Label values are passed in the order of the
+ * metric's labels. Single-threaded.
  */
 public final class Scrape
 {
@@ -18,9 +19,7 @@ public final class Scrape
 
     private final Map<Metric, StringBuilder> samples = new LinkedHashMap<>();
 
-    /**
-     * @param declared metrics of the process; others are refused.
-     */
+    /** Adding a metric that is not in {@code declared} throws. */
     public Scrape(final MetricList declared)
     {
         declared.all().forEach((metric) -> samples.put(metric, new StringBuilder()));
@@ -31,53 +30,23 @@ public final class Scrape
         return samples.containsKey(metric);
     }
 
-    /**
-     * Add a value.
-     *
-     * @param metric      that has it.
-     * @param value       of it.
-     * @param labelValues in the order of the metric's labels.
-     * @return this.
-     */
     public Scrape add(final Metric metric, final long value, final String... labelValues)
     {
         return line(metric, "", null, Long.toString(value), labelValues);
     }
 
-    /**
-     * Add a value.
-     *
-     * @param metric      that has it.
-     * @param value       of it.
-     * @param labelValues in the order of the metric's labels.
-     * @return this.
-     */
     public Scrape add(final Metric metric, final double value, final String... labelValues)
     {
         return line(metric, "", null, number(value), labelValues);
     }
 
-    /**
-     * Add a truth, as 1 or 0.
-     *
-     * @param metric      that has it.
-     * @param value       of it.
-     * @param labelValues in the order of the metric's labels.
-     * @return this.
-     */
+    /** Adds a boolean as 1 or 0. */
     public Scrape add(final Metric metric, final boolean value, final String... labelValues)
     {
         return add(metric, value ? 1 : 0, labelValues);
     }
 
-    /**
-     * Add durations.
-     *
-     * @param metric      that has them.
-     * @param histogram   of them.
-     * @param labelValues in the order of the metric's labels.
-     * @return this.
-     */
+    /** Adds a histogram's buckets, count and sum, in seconds. */
     public Scrape add(final Metric metric, final Histogram histogram, final String... labelValues)
     {
         long count = 0;
@@ -136,9 +105,7 @@ public final class Scrape
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
-    /**
-     * @return all values, with type and meaning of each metric that has one.
-     */
+    /** Returns the response body. Metrics without a value are omitted. */
     public String text()
     {
         final StringBuilder text = new StringBuilder(16 * 1024);
@@ -155,12 +122,7 @@ public final class Scrape
         return text.toString();
     }
 
-    /**
-     * Write the text into a file, for a collector that reads files. A reader sees the old file or the new one whole.
-     *
-     * @param file to write.
-     * @throws IOException when it cannot be written.
-     */
+    /** Atomically replaces a file with the text, for a collector that reads files. */
     public void write(final Path file) throws IOException
     {
         final Path part = file.resolveSibling(file.getFileName() + ".part");

@@ -1,5 +1,5 @@
 /**
- * What a process tells Prometheus. {@link io.lockstep.metrics.MetricList} declares metrics with their meaning,
- * {@link io.lockstep.metrics.Scrape} writes their values.
+ * Prometheus metrics without a client library. {@link io.lockstep.metrics.MetricList} declares them, and {@link
+ * io.lockstep.metrics.Scrape} writes their values.
  */
 package io.lockstep.metrics;

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a server listens.
+ * A server's network address.
  *
- * @param host name or address.
+ * @param host name or IP address.
  * @param port from 1 to 65535.
  */
 public record Endpoint(String host, int port)
@@ -20,7 +20,7 @@ public record Endpoint(String host, int port)
     private static final int MAX_PORT = 65_535;
     private static final Pattern FORMAT = Pattern.compile("([^,=\\s\"'#]+):([0-9]{1,5})");
 
-    /** Null for text that is no endpoint. */
+    /** Parses {@code host:port}. Returns null for invalid text. */
     private static Endpoint parse(final String text)
     {
         final Matcher matcher = FORMAT.matcher(text.strip());
@@ -32,7 +32,7 @@ public record Endpoint(String host, int port)
         return null;
     }
 
-    /** Null unless the text is a list of endpoints with commas between them. */
+    /** Parses a comma-separated list of endpoints. Returns null for invalid text. */
     static List<Endpoint> parseList(final String text)
     {
         final List<Endpoint> endpoints = new ArrayList<>();
@@ -48,7 +48,7 @@ public record Endpoint(String host, int port)
         return endpoints.isEmpty() ? null : List.copyOf(endpoints);
     }
 
-    /** Null unless each endpoint of the list has the id of its node before it. */
+    /** Normalises a comma-separated list of {@code id=host:port}. Returns null for invalid text. */
     static String parseMembers(final String text)
     {
         final List<String> members = new ArrayList<>();
@@ -67,9 +67,8 @@ public record Endpoint(String host, int port)
     }
 
     /**
-     * Look the host up now.
-     *
-     * @return all its addresses; one unresolved address when it has none, so that an error can name it.
+     * Resolves the host now and returns all its addresses. An unknown host gives one unresolved address, so that a
+     * later error can name it.
      */
     public List<InetSocketAddress> resolve()
     {

@@ -5,18 +5,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A key file: one line {@code name:secret}. Empty lines and lines that begin with {@code #} do not count.
- *
- * @param name   of the key.
- * @param secret that proves it.
+ * The credentials in a key file, which has one line {@code name:secret}. Empty lines and lines that begin with {@code
+ * #} are ignored.
  */
 public record KeyLine(String name, String secret)
 {
     /**
-     * @param file to read.
-     * @return its key.
-     * @throws IOException       when it cannot be read.
-     * @throws SettingsException when it does not hold exactly one key; the message never has the secret.
+     * Reads a key file.
+     *
+     * @throws SettingsException unless the file has exactly one key; the message never contains the secret.
      */
     public static KeyLine read(final Path file) throws IOException
     {

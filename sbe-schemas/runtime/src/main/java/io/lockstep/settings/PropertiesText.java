@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The format of {@link Properties}, with the line of each key. What a line means is left to {@link Properties}, so
- * escapes, separators and continued lines work as they do there.
+ * Parses the {@link Properties} format and records each key's line number for error messages. Escapes, separators and
+ * continuation lines work as they do in {@link Properties}.
  */
 public final class PropertiesText
 {
@@ -25,26 +25,21 @@ public final class PropertiesText
     /**
      * One key with its value.
      *
-     * @param key        as typed.
-     * @param value      without blanks around it.
-     * @param place      file and line, or empty for a value that comes from no file.
-     * @param isRemarked whether an unescaped {@code #} follows a blank, which looks like a comment behind the value.
+     * @param key as typed.
+     * @param value without surrounding whitespace.
+     * @param place file and line, or empty for a value that is not from a file.
+     * @param isRemarked whether an unescaped {@code #} follows whitespace, which looks like a trailing comment.
      */
     public record Entry(String key, String value, String place, boolean isRemarked)
     {
-        /**
-         * @return whether the value has quotes, blanks or a comment around it that an editor may have added.
-         */
+        /** Whether the value has quotes, invisible characters or a trailing comment that may be unintended. */
         public boolean isDecorated()
         {
             return isRemarked && !Typed.withoutComment(value).equals(value) ||
                 !Typed.unquoted(Typed.trimmed(value)).equals(value);
         }
 
-        /**
-         * @param message about this entry.
-         * @return the exception to throw, which names the key and the place.
-         */
+        /** Returns an exception whose message names this entry's key, file and line. */
         public SettingsException refusal(final String message)
         {
             final String where = place.isEmpty() ? "" : " (" + place + ")";
@@ -57,9 +52,9 @@ public final class PropertiesText
     }
 
     /**
-     * @param file of properties.
-     * @return its entries in the file's order; of two with the same key the later one counts.
-     * @throws SettingsException when a line cannot be read.
+     * Returns the entries in file order. Of two with the same key, the later one wins.
+     *
+     * @throws SettingsException when a line is malformed.
      */
     public static List<Entry> parse(final TextFile file)
     {
@@ -86,7 +81,7 @@ public final class PropertiesText
     private static void add(final List<Entry> entries, final String text, final String place)
     {
         final boolean isRemarked = text.contains(" #") || text.contains("\t#");
-        // Properties.load allocates 18 KB at each call, and a key file has several entries for each key.
+        // Fast path: Properties.load allocates 18 KB per call, and a key file has several entries per key.
         final Matcher unescaped = UNESCAPED_ENTRY.matcher(text);
         if (unescaped.matches())
         {
@@ -106,7 +101,7 @@ public final class PropertiesText
         {
             throw new UncheckedIOException(ex);
         }
-        // A lone backslash at the end of a file is an empty key to Properties, but only with some line ends.
+        // Properties reads a lone backslash at the end of a file as an empty key, but only with some line endings.
         properties.remove("", "");
         for (final String key : properties.stringPropertyNames())
         {
@@ -114,13 +109,7 @@ public final class PropertiesText
         }
     }
 
-    /**
-     * Take entries out of a text and leave all other characters as they are.
-     *
-     * @param text       of properties.
-     * @param isUnwanted what to take out, by its key.
-     * @return the rest.
-     */
+    /** Removes the entries whose key matches, and leaves all other characters of the text unchanged. */
     public static String without(final String text, final Predicate<String> isUnwanted)
     {
         final StringBuilder rest = new StringBuilder(text.length());
@@ -181,10 +170,7 @@ public final class PropertiesText
         return 0 != (line.length() - end) % 2;
     }
 
-    /**
-     * @param value to write behind {@code =}.
-     * @return text that is read as this value.
-     */
+    /** Escapes a value so that it is read back unchanged after {@code =}. */
     public static String escape(final String value)
     {
         final StringBuilder text = new StringBuilder(value.length());
@@ -199,7 +185,7 @@ public final class PropertiesText
                 case '\f' -> text.append("\\f");
                 case '#' -> text.append("\\#");
                 case ' ' -> text.append(text.isEmpty() ? "\\ " : " ");
-                // A text file can hold neither a zero byte nor half of a surrogate pair.
+                // A text file can hold neither a zero byte nor an unpaired surrogate.
                 default -> text.append(0 == character || Character.SURROGATE == Character.getType(character) ?
                     String.format("\\u%04x", character) : Character.toString(character));
             }

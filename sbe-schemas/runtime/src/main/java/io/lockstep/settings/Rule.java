@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Which values a key takes. Immutable.
+ * Parses and validates the value of a setting. Immutable.
  * <p>
- * A value is taken as typed where the rule allows it. Otherwise quotes, invisible characters and a comment behind the
- * value are removed, if the rest keeps the rule. Text that could belong to a name is never removed without a word.
+ * A valid value is used as typed. Otherwise quotes, invisible characters and a trailing comment are stripped, if the
+ * rest is valid. Text that could be part of a name or path is never dropped silently.
  *
  * @param <T> type of the values.
  */
@@ -36,10 +36,10 @@ public final class Rule<T>
     }
 
     /**
-     * @param wording that follows "must be".
-     * @param parser  that answers null for text that breaks the rule.
-     * @param <T>     type of the values.
-     * @return a rule under which neither quotes nor {@code #} can be part of a value.
+     * Creates a rule for values that cannot contain quotes or {@code #}.
+     *
+     * @param wording completes "must be" in error messages.
+     * @param parser returns null for invalid text.
      */
     public static <T> Rule<T> of(final String wording, final Function<String, T> parser)
     {
@@ -47,10 +47,7 @@ public final class Rule<T>
     }
 
     /**
-     * @param min  smallest value.
-     * @param max  largest value.
-     * @param unit of the number, or empty.
-     * @return whole numbers in this range.
+     * Accepts whole numbers from {@code min} to {@code max} inclusive. The unit, which may be empty, is for messages.
      */
     public static Rule<Long> number(final long min, final long max, final String unit)
     {
@@ -69,11 +66,7 @@ public final class Rule<T>
         });
     }
 
-    /**
-     * @param type whose constants are the choices, in any letter case.
-     * @param <E>  the type.
-     * @return the choices.
-     */
+    /** Accepts the constants of an enum, ignoring case. */
     public static <E extends Enum<E>> Rule<E> choice(final Class<E> type)
     {
         final List<E> choices = Arrays.asList(type.getEnumConstants());
@@ -82,51 +75,37 @@ public final class Rule<T>
             .filter((choice) -> print(choice).equals(text.toLowerCase(Locale.ROOT))).findFirst().orElse(null));
     }
 
-    /**
-     * @return names and addresses of hosts.
-     */
+    /** Accepts a host name or IP address. */
     public static Rule<String> host()
     {
         return matching("a host name or address", HOST);
     }
 
-    /**
-     * @return lists of names and addresses of hosts.
-     */
+    /** Accepts a comma-separated list of host names and IP addresses. */
     public static Rule<String> hosts()
     {
         return matching("host names or addresses, separated by commas", HOSTS);
     }
 
-    /**
-     * @return lists of {@code host:port}.
-     */
+    /** Accepts a comma-separated list of {@code host:port}. */
     public static Rule<List<Endpoint>> endpoints()
     {
         return of("host:port,host:port,...", Endpoint::parseList);
     }
 
-    /**
-     * @return lists of {@code id=host:port}, without blanks.
-     */
+    /** Accepts a comma-separated list of {@code id=host:port}, and removes its whitespace. */
     public static Rule<String> members()
     {
         return of("0=host:port,1=host:port,...", Endpoint::parseMembers);
     }
 
-    /**
-     * @param wording that follows "must be".
-     * @param pattern of the whole value.
-     * @return texts that match the pattern.
-     */
+    /** Accepts text that fully matches the pattern. The wording completes "must be" in error messages. */
     public static Rule<String> matching(final String wording, final Pattern pattern)
     {
         return of(wording, (text) -> pattern.matcher(text).matches() ? text : null);
     }
 
-    /**
-     * @return files that exist and can be read.
-     */
+    /** Accepts the path of an existing, readable file. */
     public static Rule<Path> readableFile()
     {
         return of("a file that can be read", (text) ->
@@ -136,17 +115,13 @@ public final class Rule<T>
         });
     }
 
-    /**
-     * @return files and folders that may not exist yet.
-     */
+    /** Accepts the path of a file or folder, which need not exist yet. */
     public static Rule<Path> path()
     {
         return new Rule<>("a path", Rule::parsePath, Files::exists);
     }
 
-    /**
-     * @return names that others have chosen.
-     */
+    /** Accepts any non-empty text, for names that an external system defines. */
     public static Rule<String> name()
     {
         return new Rule<>("a name", (text) -> text.isEmpty() ? null : text, (name) -> false);
@@ -164,7 +139,7 @@ public final class Rule<T>
         }
     }
 
-    /** Text that the rule reads as the same value. */
+    /** Formats a value so that its rule parses it back. */
     static String print(final Object value)
     {
         if (value instanceof Enum<?> choice)
@@ -180,10 +155,7 @@ public final class Rule<T>
         return wording;
     }
 
-    /**
-     * @param typed text of a value, with what an editor may have added.
-     * @return its value, or null when it breaks the rule.
-     */
+    /** Parses a value as typed, or returns null if it is invalid. */
     public T parse(final String typed)
     {
         final T exact = parser.apply(typed);
@@ -209,9 +181,9 @@ public final class Rule<T>
     }
 
     /**
-     * @param entry that has the value.
-     * @return the value.
-     * @throws SettingsException when it breaks the rule.
+     * Parses an entry's value.
+     *
+     * @throws SettingsException when the value is invalid.
      */
     public T read(final PropertiesText.Entry entry)
     {

@@ -6,9 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The values of one configuration, each checked by its rule. Immutable.
- */
+/** The validated values of one configuration. Immutable. */
 public final class SettingValues
 {
     private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
@@ -92,11 +90,7 @@ public final class SettingValues
         return setting.rule().read(entry);
     }
 
-    /**
-     * @param setting of the process that this configuration is for.
-     * @param <T>     type of its values.
-     * @return its value; null only for an optional one that is not given.
-     */
+    /** Returns the value of a declared setting; null only for an optional one that is not set. */
     @SuppressWarnings("unchecked")
     public <T> T get(final Setting<T> setting)
     {
@@ -107,37 +101,26 @@ public final class SettingValues
         return (T)values.get(setting);
     }
 
-    /**
-     * @param setting that is a number of 32 bits by its rule.
-     * @return its value.
-     */
+    /** Returns the value of a setting whose rule limits it to the int range. */
     public int getInt(final Setting<Long> setting)
     {
         return Math.toIntExact(get(setting));
     }
 
-    /**
-     * @param setting whose value does not fit the others.
-     * @param message that says why.
-     * @return the exception to throw, which names the key and its line.
-     */
+    /** Returns an exception for a value that conflicts with other settings. Its message names the key and line. */
     public SettingsException refusal(final Setting<?> setting, final String message)
     {
         final PropertiesText.Entry entry = entries.get(setting);
         return null == entry ? new SettingsException(setting.name() + ": " + message) : entry.refusal(message);
     }
 
-    /**
-     * @return what works, but should be looked at: former names, keys that are given twice.
-     */
+    /** Returns warnings about deprecated key names and duplicate keys. */
     public List<String> warnings()
     {
         return List.copyOf(warnings);
     }
 
-    /**
-     * @return all keys with the values in force, as a file that gives the same configuration.
-     */
+    /** Returns all effective values as a properties file that gives the same configuration. */
     public String describe()
     {
         final StringBuilder text = new StringBuilder();

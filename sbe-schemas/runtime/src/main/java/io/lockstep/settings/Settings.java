@@ -12,7 +12,8 @@ import java.util.Properties;
 import java.util.TreeSet;
 
 /**
- * The keys that a process takes, each declared once. Reads them, and explains them to people.
+ * The configuration keys of a process, each declared once. It reads configuration files and generates their
+ * documentation.
  * <p>
  * Declare all keys in a static initialiser; after that any thread may read.
  */
@@ -24,44 +25,20 @@ public final class Settings
     private final Map<String, Setting<?>> byName = new LinkedHashMap<>();
     private final Map<String, Setting<?>> byFormerName = new LinkedHashMap<>();
 
-    /**
-     * Declare a key that may be left out.
-     *
-     * @param name        of the key.
-     * @param rule        for its values.
-     * @param defaultText value where the file has none.
-     * @param help        what it is for.
-     * @param <T>         type of its values.
-     * @return the key.
-     */
+    /** Declares a key with a default value. */
     public <T> Setting<T> add(final String name, final Rule<T> rule, final String defaultText, final String help)
     {
         return declare(new Setting<>(name, rule, defaultText, defaultText, false, help));
     }
 
-    /**
-     * Declare a key that every file must have.
-     *
-     * @param name of the key.
-     * @param rule for its values.
-     * @param help what it is for.
-     * @param <T>  type of its values.
-     * @return the key.
-     */
+    /** Declares a key that every file must have. */
     public <T> Setting<T> addRequired(final String name, final Rule<T> rule, final String help)
     {
         return declare(new Setting<>(name, rule, null, "required", true, help));
     }
 
     /**
-     * Declare a key whose value is null where the file has none, or an empty one.
-     *
-     * @param name      of the key.
-     * @param rule      for its values.
-     * @param otherwise what happens without a value.
-     * @param help      what it is for.
-     * @param <T>       type of its values.
-     * @return the key.
+     * Declares a key whose value is null when it is absent or empty. {@code otherwise} describes the behaviour then.
      */
     public <T> Setting<T> addOptional(
         final String name, final Rule<T> rule, final String otherwise, final String help)
@@ -78,21 +55,16 @@ public final class Settings
         return setting;
     }
 
-    /**
-     * Keep a key's former name working.
-     *
-     * @param formerName of the key.
-     * @param successor  that has its value.
-     */
+    /** Keeps a key's deprecated name working. */
     public void addFormerName(final String formerName, final Setting<?> successor)
     {
         byFormerName.put(formerName, successor);
     }
 
     /**
-     * @param file of Java properties.
-     * @return the values.
-     * @throws SettingsException that names every wrong line.
+     * Reads a properties file.
+     *
+     * @throws SettingsException listing every invalid line.
      */
     public SettingValues read(final Path file)
     {
@@ -107,9 +79,9 @@ public final class Settings
     }
 
     /**
-     * @param properties by key.
-     * @return the values.
-     * @throws SettingsException that names every wrong key.
+     * Validates properties that are not from a file.
+     *
+     * @throws SettingsException listing every invalid key.
      */
     public SettingValues of(final Properties properties)
     {
@@ -126,19 +98,19 @@ public final class Settings
         return byName.values();
     }
 
-    /** The key of this name in any letter case, or null. */
+    /** Returns the key with this name, ignoring case, or null. */
     Setting<?> find(final String name)
     {
         return byName.get(Typed.visible(name).toLowerCase(Locale.ROOT));
     }
 
-    /** The key that once had this name, or null. */
+    /** Returns the key with this deprecated name, or null. */
     Setting<?> findByFormerName(final String name)
     {
         return byFormerName.get(Typed.visible(name).toLowerCase(Locale.ROOT));
     }
 
-    /** The key whose name is almost this one, or null. */
+    /** Returns the key to suggest for a misspelt name, or null. */
     Setting<?> findSimilar(final String name)
     {
         Setting<?> similar = null;
@@ -156,7 +128,7 @@ public final class Settings
         return similar;
     }
 
-    /** How many letters must be added, removed or replaced to make one text the other. */
+    /** Returns the Levenshtein distance. */
     private static int distance(final String from, final String to)
     {
         int[] above = new int[to.length() + 1];
@@ -178,9 +150,7 @@ public final class Settings
         return above[to.length()];
     }
 
-    /**
-     * @return every key with its default, what it is for and what it takes, for {@code --help}.
-     */
+    /** Returns the text of {@code --help}: every key with its default, description and valid values. */
     public String help()
     {
         final StringBuilder text = new StringBuilder();
@@ -200,9 +170,7 @@ public final class Settings
         return text.toString();
     }
 
-    /**
-     * @return the same as a table in Markdown.
-     */
+    /** Returns the content of {@link #help} as a Markdown table. */
     public String markdown()
     {
         final StringBuilder text = new StringBuilder("| key | default | what it is for | value |\n|---|---|---|---|\n");

@@ -6,26 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/**
- * A configuration or key file that cannot be used. The message names the key, the rule, the file and the line.
- */
+/** An invalid configuration or key file. The message names the key, the rule, the file and the line. */
 public final class SettingsException extends IllegalArgumentException
 {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message that names the cause and the fix.
-     */
     public SettingsException(final String message)
     {
         super(message);
     }
 
-    /**
-     * @param file  that cannot be read.
-     * @param cause of it.
-     * @return the exception to throw.
-     */
     public static SettingsException unreadable(final Path file, final IOException cause)
     {
         final SettingsException exception = new SettingsException(file + ": cannot be read: " + reason(file, cause));

@@ -23,8 +23,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * How a process logs on to a store: with a password, over TLS, or neither. The files are read again for each
- * connection, so a password or a certificate can be replaced while the process runs. Immutable.
+ * The password and TLS settings for connecting to Kafka or the CQL store; both are optional. The files are reread for
+ * each connection, so a password or certificate can be rotated without a restart. Immutable.
  */
 public final class StoreAccess
 {
@@ -35,16 +35,14 @@ public final class StoreAccess
     private final Keys keys;
     private final SettingValues values;
 
-    /** Whether something is done. */
+    /** The values of an on/off setting. */
     private enum Switch
     {
         OFF,
         ON
     }
 
-    /**
-     * The keys of one store. Immutable.
-     */
+    /** The configuration keys for one store's password and TLS settings. Immutable. */
     public static final class Keys
     {
         private final Setting<Path> keyFile;
@@ -53,12 +51,7 @@ public final class StoreAccess
         private final Setting<Path> certificateFile;
         private final Setting<Path> certificateKeyFile;
 
-        /**
-         * Declare them.
-         *
-         * @param settings of the process.
-         * @param store    that their names begin with.
-         */
+        /** Declares the keys, with {@code store} as their prefix. */
         public Keys(final Settings settings, final String store)
         {
             keyFile = settings.addOptional(store + ".key.file", Rule.readableFile(), "none",
@@ -74,11 +67,9 @@ public final class StoreAccess
         }
 
         /**
-         * Check them, and read every file once.
+         * Validates the values and reads every file once.
          *
-         * @param values of the process.
-         * @return the access.
-         * @throws SettingsException that names the key, and never has a secret.
+         * @throws SettingsException naming the key; the message never contains a secret.
          */
         public StoreAccess of(final SettingValues values)
         {
@@ -106,9 +97,7 @@ public final class StoreAccess
         this.values = values;
     }
 
-    /**
-     * @return user and password, or null when none is given.
-     */
+    /** Returns the user and password, or null when none is configured. */
     public KeyLine login()
     {
         final Path file = values.get(keys.keyFile);
@@ -126,33 +115,24 @@ public final class StoreAccess
         }
     }
 
-    /**
-     * @return whether connections are encrypted.
-     */
     public boolean isEncrypted()
     {
         return Switch.ON == values.get(keys.tls);
     }
 
-    /**
-     * @return PEM certificates of those whose signature counts, or null for those that Java trusts.
-     */
+    /** Returns the trusted CA certificates as PEM, or null to use Java's default trust store. */
     public String authorities()
     {
         return text(keys.authoritiesFile);
     }
 
-    /**
-     * @return PEM certificates of this process, or null.
-     */
+    /** Returns this process's client certificate chain as PEM, or null. */
     public String certificates()
     {
         return text(keys.certificateFile);
     }
 
-    /**
-     * @return PEM private key of the first of them, or null.
-     */
+    /** Returns the private key of the client certificate as PEM, or null. */
     public String certificateKey()
     {
         return text(keys.certificateKeyFile);
@@ -171,9 +151,7 @@ public final class StoreAccess
         }
     }
 
-    /**
-     * @return what the certificates amount to, or null when nothing is encrypted.
-     */
+    /** Builds an SSL context from the configured files. Returns null when TLS is off. */
     public SSLContext sslContext()
     {
         if (!isEncrypted())
@@ -262,7 +240,7 @@ public final class StoreAccess
             }
             catch (final InvalidKeySpecException ignore)
             {
-                // Told below, without what the key's bytes are.
+                // Reported below without the cause, which could reveal key material.
             }
         }
         throw values.refusal(keys.certificateKeyFile, "must hold a private key in PKCS#8 (BEGIN PRIVATE KEY) that " +

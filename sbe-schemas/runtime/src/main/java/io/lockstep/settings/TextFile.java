@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A text file as editors save it: UTF-8 or UTF-16, with or without a byte-order mark, with any line ends.
+ * A text file as editors save it: UTF-8 or UTF-16, with or without a byte-order mark, with any line endings.
  * <p>
- * Bytes in another encoding do no harm in comments. Each becomes a lone surrogate, which no valid text contains, and
- * {@link #require} refuses the lines that need them. Immutable.
+ * Bytes in another encoding are tolerated in comments. Each is decoded to an unpaired surrogate, which no valid text
+ * contains, and {@link #require} then rejects non-ASCII content lines. Immutable.
  */
 public final class TextFile
 {
@@ -34,10 +34,10 @@ public final class TextFile
     private final int firstForeignLine;
 
     /**
-     * A line that is no comment.
+     * A line that is not a comment.
      *
      * @param number in the file, from 1.
-     * @param text   without blanks around it.
+     * @param text without surrounding whitespace.
      */
     public record Line(int number, String text)
     {
@@ -57,10 +57,9 @@ public final class TextFile
     }
 
     /**
-     * @param file to read, of 64 MiB at most.
-     * @return its text.
-     * @throws IOException       when it cannot be read.
-     * @throws SettingsException when it is no text.
+     * Reads a file of at most 64 MiB.
+     *
+     * @throws SettingsException when it is larger, or is not text.
      */
     public static TextFile read(final Path file) throws IOException
     {
@@ -76,16 +75,15 @@ public final class TextFile
     }
 
     /**
-     * @param name  that messages call the text by.
-     * @param bytes of the text.
-     * @return the text.
-     * @throws SettingsException when the bytes are no text.
+     * Decodes a file's bytes. The name is used in error messages.
+     *
+     * @throws SettingsException when the bytes are not text.
      */
     public static TextFile decode(final String name, final byte[] bytes)
     {
         final int first = bytes.length > 0 ? bytes[0] & 0xFF : -1;
         final int second = bytes.length > 1 ? bytes[1] & 0xFF : -1;
-        // Without a mark UTF-16 shows itself by the zero beside the first character, which is ASCII in these files.
+        // Without a byte-order mark, UTF-16 is detected by the zero byte of the first character, which is ASCII here.
         final Charset charset =
             0xFF == first && 0xFE == second || first > 0 && 0 == second ? StandardCharsets.UTF_16LE :
             0xFE == first && 0xFF == second || 0 == first && second > 0 ? StandardCharsets.UTF_16BE :
@@ -127,37 +125,33 @@ public final class TextFile
         return output.flip().toString();
     }
 
-    /** A code point in this range is a surrogate without its other half. */
+    /** A code point in this range is an unpaired surrogate that stands for an undecodable byte. */
     private static boolean isForeignByte(final int codePoint)
     {
         return FOREIGN_BYTE == (codePoint & ~0xFF);
     }
 
-    /**
-     * @return what messages call the file.
-     */
     public String name()
     {
         return name;
     }
 
-    /**
-     * @return encoding that lines must have which are added to the file.
-     */
+    /** Returns the file's encoding, which appended lines must use. */
     public Charset charset()
     {
         return charset;
     }
 
-    /** All lines, without their ends. */
+    /** Returns all lines, without their line endings. */
     List<String> lines()
     {
         return lines;
     }
 
     /**
-     * @return lines that are neither empty nor begin with {@code #}.
-     * @throws SettingsException when the encoding of one is unknown.
+     * Returns the lines that are neither empty nor begin with {@code #}.
+     *
+     * @throws SettingsException when the encoding of such a line is unknown.
      */
     public List<Line> content()
     {
@@ -174,7 +168,7 @@ public final class TextFile
         return content;
     }
 
-    /** Refuses text that is not ASCII in a file that is not UTF-8: nothing in the file says what it means. */
+    /** Rejects non-ASCII text in a file that is not valid UTF-8, because its encoding cannot be known. */
     void require(final int number, final String text)
     {
         if (firstForeignLine > 0 && text.chars().anyMatch((character) -> character > 0x7F))
@@ -184,10 +178,7 @@ public final class TextFile
         }
     }
 
-    /**
-     * @param number of a line.
-     * @return how messages name it.
-     */
+    /** Returns the file name and line number for an error message. */
     public String place(final int number)
     {
         return name + ", line " + number;

@@ -4,7 +4,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What people and editors add to a value without meaning it, and how messages show a value.
+ * Strips the quotes, invisible characters and comments that people and editors accidentally add to a value, and formats
+ * values for error messages.
  */
 final class Typed
 {
@@ -13,7 +14,7 @@ final class Typed
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
     private static final Pattern BLANK = Pattern.compile("\\p{Zs}");
     private static final String SPACE = "[\\s\\p{Zs}\\p{Cf}]";
-    /** The lookbehind tries each run of spaces once, not once for each of its characters. */
+    /** The lookbehind avoids quadratic backtracking: each run of spaces is tried once. */
     private static final Pattern EDGES = Pattern.compile("^" + SPACE + "++|(?<!" + SPACE + ")" + SPACE + "++$");
     private static final Map<Character, String> CLOSING_QUOTES = Map.of(
         '"', "\"", '\'', "'", '`', "`", '\u201C', "\u201D\u201C", '\u2018', "\u2019\u2018", '\u201E', "\u201C\u201D",
@@ -23,13 +24,13 @@ final class Typed
     {
     }
 
-    /** Without characters that nobody sees, and with ordinary blanks. */
+    /** Removes invisible characters and replaces Unicode spaces by ASCII spaces. */
     static String visible(final String text)
     {
         return BLANK.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll(" ").strip();
     }
 
-    /** Without characters at either end that nobody sees. */
+    /** Removes whitespace and invisible characters from both ends. */
     static String trimmed(final String text)
     {
         return EDGES.matcher(text).replaceAll("");
@@ -51,7 +52,7 @@ final class Typed
         return COMMENT.matcher(text).replaceFirst("").strip();
     }
 
-    /** For a message: short, and with an escape for each character that a reader would not see. */
+    /** Formats a value for an error message: truncated, with invisible characters escaped. */
     static String shown(final String text)
     {
         final StringBuilder shown = new StringBuilder();
