@@ -20,8 +20,8 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
  * Validates and applies the commands that place, replace, move, amend, cancel and query orders. Checks run in the order
- * of docs/api/rejects.md, and the first failure is the reject code. An accepted order goes to the {@link
- * MatchingEngine}.
+ * of docs/api/rejects.md, and the first failure is the reject code. An accepted order goes to the
+ * {@link MatchingEngine}.
  */
 final class OrderDesk
 {

@@ -25,8 +25,8 @@ import java.util.Arrays;
 
 /**
  * Restores a snapshot into a new state machine. Call the methods in the order in which {@link StateVisitor} received
- * the records; their parameters mean the same as there. An inconsistent snapshot throws {@link
- * io.lockstep.core.types.InvariantViolation}, and the node must stop.
+ * the records; their parameters mean the same as there. An inconsistent snapshot throws
+ * {@link io.lockstep.core.types.InvariantViolation}, and the node must stop.
  */
 public final class StateRestore
 {
@@ -243,8 +243,8 @@ public final class StateRestore
     }
 
     /**
-     * Restores fee rates. Group 0 stands for the instrument's own rates; other groups may use {@link
-     * FeeTable#EVERYWHERE}.
+     * Restores fee rates. Group 0 stands for the instrument's own rates; other groups may use
+     * {@link FeeTable#EVERYWHERE}.
      */
     public void fees(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)

@@ -6,12 +6,12 @@ import org.agrona.CloseHelper;
 import java.nio.file.Path;
 
 /**
- * The node's own event encoder outside of a node: SBE, chain hash, positions, all as there, written to memory or to a
- * recording. Lives in this package because the encoder is nobody else's business. Not safe for use by several threads.
+ * Runs the node's event encoder without a node: the same SBE encoding, hash chain and positions, written to memory or
+ * to a recording. It is in this package because the encoder is package-private. Single-threaded.
  */
 public final class EncodedEvents implements AutoCloseable
 {
-    /** What a command takes in the consensus log, more or less. */
+    /** Approximate size of a command in the Raft log. */
     private static final long LOG_BYTES_PER_COMMAND = 192;
 
     private final CommandContext command = new CommandContext();
@@ -21,18 +21,15 @@ public final class EncodedEvents implements AutoCloseable
     private final MemoryEventChannel memory;
     private final EventArchive archive;
 
-    /**
-     * An empty stream in memory.
-     */
     public EncodedEvents()
     {
         this(null);
     }
 
     /**
-     * An empty stream.
+     * Starts an empty stream.
      *
-     * @param folder to record it in, new or empty; null for memory.
+     * @param folder new or empty folder for the recording; null to write to memory.
      */
     public EncodedEvents(final Path folder)
     {
@@ -42,40 +39,31 @@ public final class EncodedEvents implements AutoCloseable
         publisher.onNewLeadershipTerm(0);
     }
 
-    /**
-     * @return where a core is to tell what happened.
-     */
+    /** Returns the listener to pass to the core. */
     public ExchangeEvents listener()
     {
         return encoder;
     }
 
-    /**
-     * @param nowNs cluster time of the next command.
-     */
     public void beginCommand(final long nowNs)
     {
         command.logPosition += LOG_BYTES_PER_COMMAND;
         publisher.beginCommand(nowNs);
     }
 
-    /**
-     * The last event of a command is written now.
-     */
+    /** Completes the current command's events. */
     public void endCommand()
     {
         publisher.endCommand();
     }
 
-    /**
-     * @return hash over all events.
-     */
+    /** Returns the chain hash over all events so far. */
     public long chainHash()
     {
         return publisher.chainHash();
     }
 
-    /** Do what a node does between the entries of its log. */
+    /** Does the work that a node does between log entries. */
     public void doBackgroundWork()
     {
         if (null != archive)
@@ -84,7 +72,7 @@ public final class EncodedEvents implements AutoCloseable
         }
     }
 
-    /** Wait until all events are in the terms, and on disk if they are recorded. */
+    /** Waits until all events are in the term buffers, and on disk if they are recorded. */
     public void awaitRecorded()
     {
         if (null == archive)

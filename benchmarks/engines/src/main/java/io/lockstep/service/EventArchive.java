@@ -16,8 +16,8 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import java.nio.file.Path;
 
 /**
- * The recording of a node of the profile {@code durable}, without the node. An archive writes each block with a CRC,
- * and an {@link EventDisk} forces the files. Not safe for use by several threads.
+ * Records events as a node with the {@code durable} profile does, without the node: an Aeron archive writes each block
+ * with a CRC, and an {@link EventDisk} fsyncs the files. Single-threaded.
  */
 final class EventArchive implements AutoCloseable
 {
@@ -29,7 +29,7 @@ final class EventArchive implements AutoCloseable
     private final EventDisk disk;
     private final EventRecording recording;
 
-    /** @param folder for the recording, new or empty. */
+    /** The folder must be new or empty. */
     EventArchive(final Path folder)
     {
         final String aeronDirectory = CommonContext.generateRandomDirName();

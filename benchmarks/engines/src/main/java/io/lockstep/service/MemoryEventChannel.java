@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Gathers events in a node's batch, and copies each batch into three terms of memory as Aeron does. The terms are as
- * large as the real ones, so what is written leaves the cache as it does there.
+ * Batches events as a node does, and copies each batch into three term buffers as Aeron does. The terms have their real
+ * size, so cache behaviour is realistic.
  */
 final class MemoryEventChannel implements EventChannel
 {
@@ -34,7 +34,7 @@ final class MemoryEventChannel implements EventChannel
         batch.commit();
     }
 
-    /** Copies the events that were gathered. */
+    /** Copies the current batch into the term buffers. */
     void publish()
     {
         batch.offer();

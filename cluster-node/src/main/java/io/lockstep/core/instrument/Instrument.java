@@ -7,8 +7,8 @@ import io.lockstep.core.types.Side;
 /**
  * A tradable pair and its rules.
  * <p>
- * The core counts prices in ticks and quantities in lots. The quote amount of a fill is ticks × lots × {@link
- * #quotePerTickLot()}, so it is always a whole number.
+ * The core counts prices in ticks and quantities in lots. The quote amount of a fill is ticks × lots ×
+ * {@link #quotePerTickLot()}, so it is always a whole number.
  */
 public final class Instrument
 {

@@ -10,8 +10,9 @@ import java.util.Arrays;
 /**
  * A growable block of off-heap memory. The garbage collector never scans it, and its records have no object headers.
  * <p>
- * New memory is not zeroed. Offsets and lengths are in bytes, and are bounds-checked unless {@code
- * agrona.disable.bounds.checks} is set. The block is freed when this object is garbage collected. Single-threaded.
+ * New memory is not zeroed. Offsets and lengths are in bytes, and are bounds-checked unless
+ * {@code agrona.disable.bounds.checks} is set. The block is freed when this object is garbage collected.
+ * Single-threaded.
  */
 public final class Memory
 {

@@ -254,8 +254,8 @@ public final class Account extends MemoryRecord
     }
 
     /**
-     * Returns the order rate limit for a span (0: ten seconds, 1: one day): a count, 0 for unlimited, or {@link
-     * #LIMIT_OF_ALL}.
+     * Returns the order rate limit for a span (0: ten seconds, 1: one day): a count, 0 for unlimited, or
+     * {@link #LIMIT_OF_ALL}.
      */
     public int orderLimit(final int span)
     {

@@ -10,9 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Exports Aeron's counters as metrics, under Aeron's own names: those of {@link AeronCounters} without {@code
- * _TYPE_ID}, and those of {@link SystemCounterDescriptor} prefixed with {@code driver_}. Per-stream, per-session and
- * per-recording counters are left to {@code AeronStat}. It reads shared memory, so it costs Aeron's threads nothing.
+ * Exports Aeron's counters as metrics, under Aeron's own names: those of {@link AeronCounters} without
+ * {@code _TYPE_ID}, and those of {@link SystemCounterDescriptor} prefixed with {@code driver_}. Per-stream, per-session
+ * and per-recording counters are left to {@code AeronStat}. It reads shared memory, so it costs Aeron's threads
+ * nothing.
  */
 public final class AeronMetrics
 {

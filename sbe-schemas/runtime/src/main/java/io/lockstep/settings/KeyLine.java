@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The credentials in a key file, which has one line {@code name:secret}. Empty lines and lines that begin with {@code
- * #} are ignored.
+ * The credentials in a key file, which has one line {@code name:secret}. Empty lines and lines that begin with
+ * {@code #} are ignored.
  */
 public record KeyLine(String name, String secret)
 {

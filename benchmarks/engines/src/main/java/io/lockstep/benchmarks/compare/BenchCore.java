@@ -19,8 +19,8 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /**
- * Measures our core beside exchange-core 0.5.3 and draws what came of it. Ends with 0 when all that was asked for was
- * measured, 1 on failure, 2 for wrong usage.
+ * The {@code bench core} command: benchmarks Lockstep's core against exchange-core 0.5.3, and reports the results.
+ * Exits with 0 on success, 1 on failure, 2 for a usage error.
  */
 @Command(
     name = "bench core",
@@ -48,12 +48,12 @@ public final class BenchCore implements Callable<Integer>
 {
     private static final String[] TIMED_STREAMS = {StreamLibrary.GIVEN, "pairs-100", "deep-1m", "trade-heavy"};
 
-    /** What can be measured. */
+    /** The selectable parts of the benchmark. */
     enum Part
     {
         BALANCES, THROUGHPUT, BOOKS, JOURNAL, PIPELINE, LATENCY, DEPTH, DISTANCE, INSTRUMENTS, SWEEP, CAPACITY, PROFILE;
 
-        /** Its name in results. */
+        /** Returns the part's name in the results file. */
         String key()
         {
             return name().toLowerCase(Locale.ROOT);
@@ -105,9 +105,6 @@ public final class BenchCore implements Callable<Integer>
         this.out = out;
     }
 
-    /**
-     * @param arguments see {@code --help}.
-     */
     public static void main(final String[] arguments)
     {
         System.exit(execute(System.out, System.err, arguments));

@@ -4,26 +4,24 @@ import io.lockstep.benchmarks.replay.CoreMode;
 
 import java.util.Locale;
 
-/**
- * What is timed.
- */
+/** An engine configuration that can be timed. */
 enum Engine
 {
-    /** Our whole core, as {@link CoreMode#CORE}. */
+    /** Lockstep's core in {@link CoreMode#CORE}. */
     CORE(CoreMode.CORE),
-    /** Our whole core, as {@link CoreMode#ONE_BY_ONE}. */
+    /** Lockstep's core in {@link CoreMode#ONE_BY_ONE}. */
     CORE_ONE_BY_ONE(CoreMode.ONE_BY_ONE),
-    /** Our whole core, as {@link CoreMode#RANDOM_IDS}. */
+    /** Lockstep's core in {@link CoreMode#RANDOM_IDS}. */
     CORE_RANDOM_IDS(CoreMode.RANDOM_IDS),
-    /** Our whole core, as {@link CoreMode#UNHEARD}. */
+    /** Lockstep's core in {@link CoreMode#UNHEARD}. */
     CORE_UNHEARD(CoreMode.UNHEARD),
-    /** Our whole core, as {@link CoreMode#RECORDED}. */
+    /** Lockstep's core in {@link CoreMode#RECORDED}. */
     CORE_RECORDED(CoreMode.RECORDED),
-    /** exchange-core's risk engine and Direct books called one after the other on one thread. */
+    /** exchange-core's risk engine and Direct order books, called in sequence on one thread. */
     EXCHANGE_CORE("inline"),
-    /** exchange-core as it ships, its pipeline of threads. */
+    /** exchange-core as released, with its Disruptor pipeline. */
     EXCHANGE_CORE_PIPELINE("pipeline"),
-    /** The same with its journal on disk. */
+    /** exchange-core's pipeline with its journal on disk. */
     EXCHANGE_CORE_JOURNAL("journal");
 
     final String mode;
@@ -41,7 +39,7 @@ enum Engine
         isOurs = false;
     }
 
-    /** Its name in results. */
+    /** Returns the engine's name in the results file. */
     String key()
     {
         return name().toLowerCase(Locale.ROOT);

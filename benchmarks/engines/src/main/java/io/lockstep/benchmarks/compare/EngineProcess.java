@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A process that is a {@link Worker}: told what to do line by line, it waits in between. Used from one thread.
- */
+/** A child process that runs a {@link Worker} and idles between requests. Single-threaded. */
 final class EngineProcess implements AutoCloseable
 {
     private static final long END_TIMEOUT_S = 30;
@@ -24,11 +22,10 @@ final class EngineProcess implements AutoCloseable
     private final BufferedReader out;
 
     /**
-     * Blocks until the engine has read its stream and, ours, found that it gives what is expected.
+     * Starts the process, and blocks until the engine has loaded its stream. Lockstep's core also verifies the stream's
+     * expected results first. The child inherits standard error.
      *
-     * @param engine  that it runs.
-     * @param command to start it; its standard error is ours.
-     * @throws IOException if it cannot be started, or ends.
+     * @throws IOException if the process cannot be started, or exits.
      */
     EngineProcess(final Engine engine, final List<String> command) throws IOException
     {
@@ -38,7 +35,7 @@ final class EngineProcess implements AutoCloseable
         out = process.inputReader(StandardCharsets.UTF_8);
         while (!Worker.READY.equals(readLine()))
         {
-            // A library may say something first.
+            // Skip any output of libraries before the ready line.
         }
     }
 
@@ -58,9 +55,10 @@ final class EngineProcess implements AutoCloseable
     }
 
     /**
-     * @param what {@link Timing#RUN} or {@link Timing#LATENCY}, over fresh state.
-     * @return values by name.
-     * @throws IOException if it ends instead.
+     * Requests one run over fresh state, and returns its values by name.
+     *
+     * @param what {@link Timing#RUN} or {@link Timing#LATENCY}.
+     * @throws IOException if the process exits instead.
      */
     Map<String, String> ask(final String what) throws IOException
     {

@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * How to start Java processes of our core and of exchange-core: the same Java, collector, heap and disk. Immutable.
- */
+/** Builds the JVM command lines of both engines, with the same Java, collector, heap and disk. Immutable. */
 final class JavaCommands
 {
     private static final int UNSAFE_WARNS_FROM_FEATURE = 24;
     private static final String EXCHANGE_CORE = "io.lockstep.benchmarks.exchangecore.ExchangeCoreProcess";
-    /** What exchange-core's Chronicle reaches into. */
+    /** JDK internals that exchange-core's Chronicle dependency needs. */
     private static final List<String> EXCHANGE_CORE_OPENS = List.of(
         "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED", "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
         "--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.io=ALL-UNNAMED",
@@ -25,10 +23,10 @@ final class JavaCommands
     private final Path temporary;
 
     /**
-     * @param java                  program.
-     * @param feature               its version, such as 17.
-     * @param exchangeCoreClasspath exchange-core's, which is not ours.
-     * @param temporary             folder for recordings and journals, on the disk that is measured.
+     * @param java path of the java executable.
+     * @param feature its feature release, such as 17.
+     * @param exchangeCoreClasspath separate from Lockstep's class path.
+     * @param temporary folder for recordings and journals, on the disk under test.
      */
     JavaCommands(
         final String java, final int feature, final String exchangeCoreClasspath, final Path temporary)

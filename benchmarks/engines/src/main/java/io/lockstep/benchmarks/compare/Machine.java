@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * What a figure is worth nothing without. Stateless.
- */
+/** Describes the CPU, operating system and Java that results were measured on. Stateless. */
 final class Machine
 {
     private Machine()
@@ -16,9 +14,9 @@ final class Machine
     }
 
     /**
-     * @param javaHome of the Java that is measured.
-     * @return machine and Java by name.
-     * @throws IOException if the Java does not say what it is.
+     * Returns the description as values by name.
+     *
+     * @throws IOException if the Java home has no readable release file.
      */
     static Map<String, String> describe(final Path javaHome) throws IOException
     {

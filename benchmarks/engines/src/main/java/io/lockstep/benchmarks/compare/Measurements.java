@@ -15,12 +15,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Takes the measurements. Engines that are compared run at the same time but take turns: while one runs the others wait
- * for their next line. Used from one thread.
+ * Runs the measurements and stores their results. Compared engines are alive at the same time, but their runs are
+ * interleaved, so only one is busy. Single-threaded.
  */
 final class Measurements
 {
-    /** What more than a million resting orders of either engine need. */
+    /** Enough for more than a million resting orders in either engine. */
     private static final String LARGE_HEAP = "4g";
     private static final String HEAP = "2g";
     private static final int PROFILED_RUNS = 20;
@@ -34,13 +34,10 @@ final class Measurements
     private final PrintStream progress;
 
     /**
-     * @param java        to start processes with.
-     * @param feature     its version, such as 17.
-     * @param streams     that they run.
-     * @param results     to add to.
-     * @param warmUpCount whole runs of each engine before any counts.
-     * @param roundCount  rounds that count; in each, every engine runs once.
-     * @param progress    for people.
+     * @param feature Java feature release, such as 17.
+     * @param warmUpCount unmeasured rounds.
+     * @param roundCount measured rounds; in each, every engine runs once.
+     * @param progress receives progress lines for the user.
      */
     Measurements(
         final JavaCommands java,
@@ -66,13 +63,9 @@ final class Measurements
     }
 
     /**
-     * Time engines over a stream.
+     * Times the engines over a stream, in interleaved rounds.
      *
-     * @param part    that wants it.
-     * @param stream  to run.
-     * @param what    {@link Timing#RUN} or {@link Timing#LATENCY}.
-     * @param engines that take turns.
-     * @throws IOException if one of them fails.
+     * @param what {@link Timing#RUN} or {@link Timing#LATENCY}.
      */
     void takeTurns(final String part, final String stream, final String what, final Engine... engines)
         throws IOException
@@ -85,7 +78,7 @@ final class Measurements
         {
             for (final Engine engine : engines)
             {
-                // One after the other: reading a stream is work for both cores.
+                // Start them sequentially, because loading a stream keeps two processor cores busy.
                 processes.add(new EngineProcess(engine, java.worker(engine, heap(stream), file, List.of())));
             }
             for (int round = 1 - warmUpCount; round <= roundCount; round++)
@@ -110,7 +103,7 @@ final class Measurements
         results.replace(rows);
     }
 
-    /** Add what is measured once. */
+    /** Stores values that are measured only once. */
     void put(final String part, final String stream, final Map<String, String> values) throws IOException
     {
         progress.println(part + ": " + stream + " " + values);
@@ -120,12 +113,10 @@ final class Measurements
     }
 
     /**
-     * Run a stream without fees through both engines and compare the balances.
+     * Runs a stream without fees through both engines, and compares the final balances.
      *
-     * @param part     that wants it.
-     * @param stream   to run.
-     * @param balances file for exchange-core's.
-     * @throws IOException if they differ or one of them fails.
+     * @param balances file that receives exchange-core's balances.
+     * @throws IOException if the balances differ or an engine fails.
      */
     void balances(final String part, final String stream, final Path balances) throws IOException
     {
@@ -137,11 +128,8 @@ final class Measurements
     }
 
     /**
-     * Fill a core in a heap of 4 GiB.
+     * Fills a core with accounts and orders in a 4 GiB heap.
      *
-     * @param part     that wants it.
-     * @param accounts in it.
-     * @param orders   in it.
      * @throws IOException if they do not fit.
      */
     void capacity(final String part, final int accounts, final int orders) throws IOException
@@ -155,14 +143,7 @@ final class Measurements
         put(part, "", values);
     }
 
-    /**
-     * Sample our core while it runs a stream.
-     *
-     * @param part    that wants it.
-     * @param stream  to run.
-     * @param samples file to write.
-     * @throws IOException if it fails.
-     */
+    /** Profiles Lockstep's core with Flight Recorder, writing the recording to {@code samples}. */
     void profile(final String part, final String stream, final Path samples) throws IOException
     {
         try (EngineProcess process = new EngineProcess(Engine.CORE, java.worker(

@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Reads where the time of a recorded run went. Stateless.
- */
+/** Summarises a Flight Recorder profile by method. Stateless. */
 final class ProfileReport
 {
     private static final String SAMPLE = "jdk.ExecutionSample";
@@ -26,11 +24,7 @@ final class ProfileReport
     {
     }
 
-    /**
-     * @param samples recorded by the flight recorder.
-     * @return percent of the samples within the timed loop by the method that ran, most first.
-     * @throws IOException if they cannot be read.
-     */
+    /** Returns each method's percentage of the samples inside the timed loop, highest first. */
     static Map<String, String> read(final Path samples) throws IOException
     {
         final Map<String, Integer> countByMethod = new HashMap<>();

@@ -3,9 +3,7 @@ package io.lockstep.benchmarks.compare;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * Runs programs to their end. Stateless.
- */
+/** Runs a child process to completion. Stateless. */
 final class Programs
 {
     private Programs()
@@ -13,9 +11,9 @@ final class Programs
     }
 
     /**
-     * @param command of a program that must end with 0; its standard error is ours.
-     * @return what it printed, line by line.
-     * @throws IOException if it ends with something else.
+     * Returns the lines of standard output. The child inherits standard error.
+     *
+     * @throws IOException if the exit code is not 0.
      */
     static List<String> run(final List<String> command) throws IOException
     {

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One table in Markdown and one plot of all results that there are. A figure is the median over rounds; a ratio is the
- * median of the ratios round by round, with the least and the greatest.
+ * Renders all stored results as a Markdown table and an SVG plot. A figure is the median over rounds. A ratio is the
+ * median of the per-round ratios, with their minimum and maximum.
  */
 final class Report
 {
@@ -44,9 +44,7 @@ final class Report
         this.results = results;
     }
 
-    /**
-     * @return the table, with a line above that says where it was measured, for each Java.
-     */
+    /** Returns one table per Java version, each preceded by a line that describes the machine. */
     String table()
     {
         final StringBuilder table = new StringBuilder();
@@ -136,9 +134,8 @@ final class Report
     }
 
     /**
-     * @param folder to write to: the table into {@value #PAGE}, in the place of the last one; the plot and all values
-     *               into the folder that is named after the page.
-     * @throws IOException if it cannot be written.
+     * Replaces the table in the folder's {@value #PAGE}, and writes the plot and the CSV file to the subfolder named
+     * after that page.
      */
     void write(final Path folder) throws IOException
     {

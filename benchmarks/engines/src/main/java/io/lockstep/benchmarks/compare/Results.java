@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * All that was measured, one value a row, in one CSV file: so that a long comparison can be made in pieces and drawn as
- * one. Used from one thread.
+ * All measured values, one per row of a CSV file, so that a long comparison can be run in parts and reported as a
+ * whole. Single-threaded.
  */
 final class Results
 {
@@ -23,15 +23,11 @@ final class Results
     private final List<Row> rows = new ArrayList<>();
 
     /**
-     * One value.
+     * One measured value.
      *
-     * @param java   its version, such as 17.
-     * @param part   of the comparison.
-     * @param stream that was run.
-     * @param engine that ran it.
-     * @param round  from 1; 0 for what was measured once.
-     * @param name   of the value.
-     * @param value  of it, without a comma.
+     * @param java feature release, such as 17.
+     * @param round from 1; 0 for a value that is measured once.
+     * @param value must not contain a comma.
      */
     record Row(int java, String part, String stream, String engine, int round, String name, String value)
     {
@@ -50,10 +46,7 @@ final class Results
         }
     }
 
-    /**
-     * @param file that holds them; need not exist yet.
-     * @throws IOException if it cannot be read.
-     */
+    /** Loads the file, if it exists. */
     Results(final Path file) throws IOException
     {
         this.file = file;
@@ -64,10 +57,9 @@ final class Results
     }
 
     /**
-     * Put what was measured in the place of what was measured before, and write the file.
+     * Replaces the earlier rows of the same Java, part and stream, and rewrites the file.
      *
-     * @param measured rows of one Java, part and stream, at least one.
-     * @throws IOException if it cannot be written.
+     * @param measured at least one row, all with the same Java, part and stream.
      */
     void replace(final List<Row> measured) throws IOException
     {
@@ -85,20 +77,21 @@ final class Results
             StandardCharsets.UTF_8);
     }
 
-    /** Versions of Java, ascending. */
     List<Integer> javas()
     {
         return rows.stream().map(Row::java).distinct().sorted().toList();
     }
 
-    /** Streams that a part has measured, in their natural order: numbers at the end by their size. */
+    /**
+     * Returns the streams measured in a part, sorted by length and then name, which orders numeric suffixes by value.
+     */
     List<String> streams(final int java, final String part)
     {
         return rows.stream().filter((row) -> row.java == java && row.part.equals(part)).map(Row::stream).distinct()
             .sorted(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder())).toList();
     }
 
-    /** Values round by round, of an engine or, without one, of the machine; empty if there are none. */
+    /** Returns one value per round, or none. An empty engine name selects values that belong to no engine. */
     List<String> values(
         final int java, final String part, final String stream, final String engine, final String name)
     {
@@ -106,7 +99,6 @@ final class Results
             row.engine.equals(engine) && row.name.equals(name)).map(Row::value).toList();
     }
 
-    /** Add rows of one round. */
     static void add(
         final List<Row> rows,
         final int java,

@@ -3,9 +3,7 @@ package io.lockstep.benchmarks.compare;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Values of one thing, one a round, at least one. Immutable.
- */
+/** The values of one measurement, one per round and at least one. Immutable. */
 final class Series
 {
     private final double[] values;
@@ -20,7 +18,7 @@ final class Series
         return new Series(values.stream().mapToDouble(Double::parseDouble).toArray());
     }
 
-    /** How many times as much the other is, round by round: what slows one round slows both. */
+    /** Returns other / this for each round. Pairing by round cancels noise that slows both engines. */
     Series ratioOf(final Series other)
     {
         final double[] ratios = new double[Math.min(values.length, other.values.length)];

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The streams that are timed: one that is given, the others made by exchange-core when first wanted, always the same.
- * Used from one thread.
+ * The benchmark's command streams. The user supplies one; exchange-core generates the others deterministically on first
+ * use. Single-threaded.
  */
 final class StreamLibrary implements AutoCloseable
 {
-    /** exchange-core's own stream, given, not made. */
+    /** exchange-core's own benchmark stream, which the user supplies. */
     static final String GIVEN = "single-1m";
 
     private final Map<String, List<String>> arguments = new LinkedHashMap<>();
@@ -26,9 +26,8 @@ final class StreamLibrary implements AutoCloseable
     private StreamFiles givenFiles;
 
     /**
-     * @param java   to make streams with.
-     * @param folder that they are kept in.
-     * @param given  file, folder or archive of the stream that is given; null for none.
+     * @param folder cache of generated streams.
+     * @param given file, folder or archive with the supplied stream; null for none.
      */
     StreamLibrary(final JavaCommands java, final Path folder, final Path given)
     {
@@ -68,11 +67,7 @@ final class StreamLibrary implements AutoCloseable
         return GIVEN.equals(name) ? null != given : arguments.containsKey(name);
     }
 
-    /**
-     * @param name of a stream.
-     * @return its file, made if it was not there.
-     * @throws IOException if it cannot be made.
-     */
+    /** Returns a stream's file, generating it if needed. */
     Path file(final String name) throws IOException
     {
         if (GIVEN.equals(name))
@@ -80,7 +75,7 @@ final class StreamLibrary implements AutoCloseable
             givenFiles = null == givenFiles ? new StreamFiles(given) : givenFiles;
             return givenFiles.streams().get(0);
         }
-        // What a stream is made of is in its name, so that no other is taken for it.
+        // The folder name hashes the generator's arguments, so a stale stream is never reused.
         final Path made = folder.resolve(name + "-" + Integer.toHexString(arguments.get(name).hashCode()));
         if (!Files.exists(made))
         {

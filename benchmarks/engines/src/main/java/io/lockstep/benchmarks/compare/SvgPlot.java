@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * A plot of panels beside each other, as SVG text. Made once, from front to back.
- */
+/** Writes line charts as side-by-side panels of one SVG image. */
 final class SvgPlot
 {
     private static final int PANEL_WIDTH = 330;
@@ -26,9 +24,7 @@ final class SvgPlot
     /**
      * One line of a panel.
      *
-     * @param name     of it.
-     * @param points   value by label on the x axis, from left to right.
-     * @param isDashed how it is drawn.
+     * @param points values by x-axis label, from left to right.
      */
     record Line(String name, Map<String, Double> points, boolean isDashed)
     {
@@ -39,12 +35,7 @@ final class SvgPlot
         this.title = title;
     }
 
-    /**
-     * Add a panel.
-     *
-     * @param panelTitle of it.
-     * @param lines      in it; two neighbours share a colour.
-     */
+    /** Adds a panel. Each pair of consecutive lines shares a colour. */
     void add(final String panelTitle, final List<Line> lines)
     {
         final int left = panels++ * PANEL_WIDTH + LEFT;
@@ -97,7 +88,7 @@ final class SvgPlot
         return left + PLOT_WIDTH * (point + 0.5) / count;
     }
 
-    /** The next number that a person would put on an axis. */
+    /** Rounds up to a round axis maximum. */
     private static double nice(final double value)
     {
         final double power = Math.pow(10, Math.floor(Math.log10(value)));

@@ -1,5 +1,5 @@
 /**
- * Measures the core beside exchange-core: the same streams, engines taking turns run by run, each in a process of its
- * own.
+ * Benchmarks the core against exchange-core on the same streams. Each engine has its own process, and their runs are
+ * interleaved.
  */
 package io.lockstep.benchmarks.compare;

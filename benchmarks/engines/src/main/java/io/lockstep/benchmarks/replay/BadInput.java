@@ -2,9 +2,7 @@ package io.lockstep.benchmarks.replay;
 
 import java.nio.file.Path;
 
-/**
- * A file that cannot be replayed: says which file, where in it, which field, and the rule that it breaks.
- */
+/** A file that cannot be replayed. The message names the file, the position, the field and the violated rule. */
 final class BadInput extends RuntimeException
 {
     private static final long serialVersionUID = 1;
@@ -14,22 +12,13 @@ final class BadInput extends RuntimeException
         super(message);
     }
 
-    /**
-     * @param file that is bad as a whole.
-     * @param rule that it breaks.
-     */
+    /** Reports a rule that the file violates as a whole. */
     static BadInput of(final Path file, final String rule)
     {
         return new BadInput(file + ": " + rule);
     }
 
-    /**
-     * @param file  that is bad.
-     * @param place in it: a record or a line, by number.
-     * @param field of that place.
-     * @param rule  that the field breaks.
-     * @param found what it holds.
-     */
+    /** Reports an invalid field. {@code place} is the number of its record or line. */
     static BadInput of(
         final Path file, final String place, final String field, final String rule, final Object found)
     {

@@ -10,27 +10,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Compares the balances that our core itself holds after a stream with those of exchange-core after the same
- * commands, both without fees. What an account has in all must be equal for every account and currency; what of it is
- * free must be equal too, but for what the two hold differently: exchange-core holds a buy at its reserve price, ours
- * at its limit.
+ * Compares Lockstep's balances after a stream with exchange-core's, both without fees. Totals must be equal for every
+ * account and currency. Free amounts must be equal after one correction: exchange-core holds a buy at its reserve
+ * price, and Lockstep at its limit price.
  */
 final class BalanceComparison
 {
     private static final int COLUMNS = 4;
 
     private final StreamTranslation translation;
-    /** What more of a currency exchange-core holds of a user: its resting buys by their reserve prices. */
+    /** By user and currency: the extra amount that exchange-core holds because of reserve prices. */
     private final Map<Long, Map<Integer, Long>> heldHigher = new HashMap<>();
     private int comparedCount;
     private String firstDifference;
 
     /**
-     * @param stream      that was run.
-     * @param translation that has run it.
-     * @param file        with exchange-core's balances: uid, currency, free, locked in orders.
-     * @throws IOException if it cannot be read.
-     * @throws BadInput    if it is no such table.
+     * Runs the comparison.
+     *
+     * @param file exchange-core's balances as CSV: uid, currency, free, locked.
+     * @throws BadInput if the file is malformed.
      */
     BalanceComparison(final CommandStream stream, final StreamTranslation translation, final Path file)
         throws IOException
@@ -95,7 +93,7 @@ final class BalanceComparison
         comparedCount++;
     }
 
-    /** What they do not list must be nothing in ours. */
+    /** Checks that Lockstep has no non-zero balance that exchange-core's file omits. */
     private void checkOthers(final Path file, final Map<Long, Long> seen)
     {
         final UBSCore ubs = translation.machine().balances();
@@ -121,9 +119,7 @@ final class BalanceComparison
         return comparedCount;
     }
 
-    /**
-     * @return what differs first, or null.
-     */
+    /** Returns a description of the first difference, or null. */
     String firstDifference()
     {
         return firstDifference;

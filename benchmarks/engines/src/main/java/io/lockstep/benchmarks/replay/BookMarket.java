@@ -12,9 +12,8 @@ import java.util.function.IntConsumer;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * One instrument whose tick and lot are one minor unit, and accounts that hold what their orders may need: together all
- * that the orders could ever cost, or, when that is more than there can be of an asset, one account with all there
- * can be.
+ * The market for a {@link BookMessages} file: one instrument whose tick and lot are one minor unit, and accounts funded
+ * for all their orders. If that total would overflow, a single account gets the maximum amount.
  */
 final class BookMarket implements Market
 {
@@ -86,10 +85,7 @@ final class BookMarket implements Market
         return 1;
     }
 
-    /**
-     * @param prepared to add accounts and deposits to.
-     * @param each     told of every command that was added.
-     */
+    /** Adds the commands that create and fund the accounts, and passes each command's index to {@code each}. */
     void fund(final PreparedCommands prepared, final IntConsumer each)
     {
         for (int account = 0; account < accountCount; account++)

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * A file of messages to one book, the format of the public benchmark of matching engines, checked: a 16-byte header,
- * then 40-byte records, little-endian.
+ * A validated file of messages to a single order book, in the format of a public matching engine benchmark: a 16-byte
+ * header, then 40-byte records, little-endian.
  */
 final class BookMessages
 {
@@ -23,9 +23,9 @@ final class BookMessages
     private final int count;
 
     /**
-     * @param file   for messages.
-     * @param buffer with its content, little-endian.
-     * @throws BadInput if it breaks a rule of the format.
+     * Validates the little-endian content of a file. The path is for error messages.
+     *
+     * @throws BadInput if the content violates the format.
      */
     BookMessages(final Path file, final ByteBuffer buffer)
     {
@@ -79,7 +79,7 @@ final class BookMessages
         }
     }
 
-    /** What is wrong with a record, for whoever finds out. */
+    /** Returns the exception for an invalid field of a record. */
     BadInput bad(final int message, final String field, final String rule, final Object found)
     {
         return BadInput.of(file, "record " + message, field, rule, found);
@@ -100,7 +100,7 @@ final class BookMessages
         return buffer.get(at(message)) & 0xFF;
     }
 
-    /** 0 buy, 1 sell; means nothing in a cancel. */
+    /** Returns 0 for buy, 1 for sell; undefined in a cancel. */
     int side(final int message)
     {
         return buffer.get(at(message) + 1) & 0xFF;

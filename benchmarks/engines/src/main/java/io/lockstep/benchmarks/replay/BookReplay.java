@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Replays messages to a book and compares the canonical lines with those, or their hash, that lie beside the file.
+ * Replays a {@link BookMessages} file, and compares the canonical output with the expected lines or hash in the same
+ * folder.
  */
 final class BookReplay
 {
@@ -19,10 +20,9 @@ final class BookReplay
     private final ReplayResult result = new ReplayResult();
 
     /**
-     * @param file   to replay.
-     * @param buffer with its content.
-     * @throws IOException if an expected result cannot be read.
-     * @throws BadInput    if messages or expected results break a rule of the format.
+     * Runs the replay and the comparison.
+     *
+     * @throws BadInput if the messages or the expected results are malformed.
      */
     BookReplay(final Path file, final ByteBuffer buffer) throws IOException
     {

@@ -18,8 +18,8 @@ import java.util.Map;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Makes commands of ours out of messages to a book, by running them once through our core, and writes down what happens
- * in canonical lines. The book has no users: orders are spread over accounts by their id.
+ * Translates {@link BookMessages} into Lockstep commands by running them once through the core, and records the outcome
+ * as {@link CanonicalLines}. The format has no users, so orders are spread over accounts by order id.
  */
 final class BookTranslation extends NoEvents
 {
@@ -36,10 +36,10 @@ final class BookTranslation extends NoEvents
     private final PreparedCommands prepared = new PreparedCommands();
     private final ExchangeStateMachine machine = new ExchangeStateMachine(this);
     private final UnknownOrders unknownOrders = new UnknownOrders(machine);
-    /** Our id of each order that rests, by theirs. */
+    /** Lockstep's id of each resting order, by its id in the file. */
     private final Map<Long, Long> ourIdByTheirs = new HashMap<>();
     private final Map<Long, Long> theirIdByOurs = new HashMap<>();
-    /** Our id of each order that rested, by theirs. */
+    /** Lockstep's id of each closed order, by its id in the file. */
     private final Map<Long, Long> endedIdByTheirs = new HashMap<>();
     private int message;
     private int benchStart;
@@ -53,10 +53,9 @@ final class BookTranslation extends NoEvents
     }
 
     /**
-     * Run the messages; afterwards the commands are prepared and the lines complete.
+     * Runs all messages, which completes the prepared commands and the output lines.
      *
-     * @return this.
-     * @throws BadInput if a message asks for what no order can be.
+     * @throws BadInput if a message describes an impossible order.
      */
     BookTranslation run()
     {
@@ -231,7 +230,7 @@ final class BookTranslation extends NoEvents
         return lines;
     }
 
-    /** Where and why our core refused what it should have done, whereupon the run ended; null if it did not. */
+    /** Returns the unexpected core result that stopped the run, with its record number, or null. */
     String refusal()
     {
         return refusal;
@@ -247,7 +246,7 @@ final class BookTranslation extends NoEvents
         return prepared;
     }
 
-    /** Number of the first prepared command that is of a message. */
+    /** Returns the index of the first prepared command after the funding commands. */
     int benchStart()
     {
         return benchStart;

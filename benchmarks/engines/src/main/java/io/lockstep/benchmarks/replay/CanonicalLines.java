@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.HexFormat;
 
 /**
- * Lines of the canonical output: numbers with commas between, each line told with its first two, type and seq. Joined
- * by newlines, none at the end, grouped by seq and then by type; in the order in which they were told within those.
+ * The book benchmark's canonical output: lines of comma-separated numbers that start with type and seq. Lines are
+ * stably sorted by seq and then type, and joined by newlines without a trailing one.
  */
 final class CanonicalLines
 {
@@ -49,7 +49,7 @@ final class CanonicalLines
         put(value);
     }
 
-    /** Unsigned decimal: no number of this format is negative. */
+    /** Appends an unsigned decimal; the format has no negative numbers. */
     private void put(final long value)
     {
         if (length + 32 > bytes.length)
@@ -71,19 +71,13 @@ final class CanonicalLines
         return count;
     }
 
-    /**
-     * @param line by number from 0.
-     * @return the line; a new string.
-     */
     String line(final int line)
     {
         sort();
         return new String(bytes, starts[line], starts[line + 1] - starts[line], StandardCharsets.US_ASCII);
     }
 
-    /**
-     * @return SHA-256 of the whole output, hexadecimal.
-     */
+    /** Returns the SHA-256 of the whole output in hexadecimal. */
     String sha256()
     {
         sort();
@@ -106,7 +100,7 @@ final class CanonicalLines
         }
     }
 
-    /** Only a file whose seqs do not rise needs it. */
+    /** Sorts only when lines arrived out of order, as when the file's seqs are not increasing. */
     private void sort()
     {
         if (isInOrder)

@@ -21,9 +21,9 @@ import java.io.PrintStream;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Main of a process that fills one core with accounts and resting orders and then trades a little, to see whether it
- * fits into the heap that it was given. Its arguments: accounts, orders. Prints {@code name=value} lines; ends with 0
- * when all fitted, 1 when memory ran out, having said how far it came.
+ * A process that fills one core with accounts and resting orders and then trades, to test whether they fit in its heap.
+ * The arguments are the numbers of accounts and orders. It prints {@code name=value} lines, and exits with 0 if
+ * everything fitted, or with 1 and the counts reached if memory ran out.
  */
 public final class CapacityRun
 {
@@ -55,9 +55,6 @@ public final class CapacityRun
         this.accountCount = accountCount;
     }
 
-    /**
-     * @param arguments accounts and orders.
-     */
     public static void main(final String[] arguments)
     {
         System.exit(run(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), System.out));
@@ -132,7 +129,7 @@ public final class CapacityRun
     private void end(final CommandOutcome outcome)
     {
         events.endCommand();
-        // What was taken in between cannot be cancelled any more.
+        // A cancel may target an order that was filled in the meantime.
         if (RejectCode.NONE != outcome.code() && RejectCode.ORDER_ALREADY_CLOSED != outcome.code())
         {
             throw new IllegalStateException("command " + commandCount + " was refused: " + outcome.code());
@@ -188,13 +185,13 @@ public final class CapacityRun
         return Math.min(CHANGES, orderCount);
     }
 
-    /** Cancel one, place one, over and over, all over the book; now and then take one. */
+    /** Alternates cancels and new orders across the whole book, with an occasional taker. */
     private void change(final int count)
     {
         long cancelled = 0;
         for (int i = 0; i < changes(count) / 2; i++)
         {
-            // Ids are given in order from 1; a step that shares no factor with the count meets each at most once.
+            // Order ids count up from 1. A step coprime to the count visits each id at most once.
             cancelled = (cancelled + 7_368_787L) % count;
             begin();
             cancel.accountId = FIRST_ACCOUNT_ID + cancelled % accountCount;

@@ -1,23 +1,19 @@
 package io.lockstep.benchmarks.replay;
 
-/**
- * The kinds of command that service time is told for.
- */
+/** The kinds of command for which service times are reported separately. */
 public enum CommandLabel
 {
-    /** Users and balances. */
+    /** Account creation and balance changes. */
     OTHER,
     /** A limit order that may rest. */
     PLACE_GTC,
-    /** A limit order whose remainder ends. */
+    /** An immediate-or-cancel limit order. */
     IOC,
-    /** All of it within a budget, or nothing. */
+    /** A fill-or-kill order with a limit on its total cost. */
     FOK_BUDGET,
-    /** Takes an order out. */
     CANCEL,
-    /** Gives an order a new price. */
     MOVE,
-    /** Takes lots off an order; all of them for ours is a cancel. */
+    /** Reduces an order. In Lockstep, reducing it to zero is a cancel. */
     REDUCE;
 
     private static final CommandLabel[] VALUES = values();
@@ -32,11 +28,7 @@ public enum CommandLabel
         return CommandStream.GTC == orderType ? PLACE_GTC : CommandStream.IOC == orderType ? IOC : FOK_BUDGET;
     }
 
-    /**
-     * @param type      of a command in a stream.
-     * @param orderType of it.
-     * @return what it is called.
-     */
+    /** Returns the label for a {@link CommandStream} command type and order type. */
     public static CommandLabel of(final int type, final int orderType)
     {
         return switch (type)

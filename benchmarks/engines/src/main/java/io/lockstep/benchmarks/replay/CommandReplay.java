@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Replays a stream of exchange-core's commands and compares with the results that lie beside it.
+ * Replays a stream of exchange-core commands, and compares the outcome with the expected results in the same folder.
  */
 final class CommandReplay
 {
@@ -20,10 +20,9 @@ final class CommandReplay
     private final ReplayResult result = new ReplayResult();
 
     /**
-     * @param file   to replay.
-     * @param buffer with its content.
-     * @throws IOException if an expected result cannot be read.
-     * @throws BadInput    if stream or expected results break a rule of the format.
+     * Runs the replay and the comparison.
+     *
+     * @throws BadInput if the stream or the expected results are malformed.
      */
     CommandReplay(final Path file, final ByteBuffer buffer) throws IOException
     {
@@ -74,7 +73,7 @@ final class CommandReplay
     private void compare(final ExpectedValues values, final ExpectedEvents events, final StreamState state)
         throws IOException
     {
-        // What names the place comes first: a digest only says that there is one.
+        // Compare events and tables first: they locate a difference, whereas a digest only detects it.
         if (null != events)
         {
             result.checked(1);
@@ -117,12 +116,7 @@ final class CommandReplay
         return null;
     }
 
-    /**
-     * Compare our core's own balances too.
-     *
-     * @param balancesFile what exchange-core has after the same commands without fees.
-     * @throws IOException if it cannot be read.
-     */
+    /** Also compares Lockstep's own balances with those of exchange-core after the same commands without fees. */
     void compareBalances(final Path balancesFile) throws IOException
     {
         if (!result.isDifferent())

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A file of commands in the neutral stream format "XCMDSTR1", checked: a 256-byte header, one 64-byte record per
- * symbol, one per command, little-endian.
+ * A validated file of exchange-core commands in the format "XCMDSTR1": a 256-byte header, then one 64-byte record per
+ * symbol and per command, little-endian.
  */
 public final class CommandStream
 {
-    /** The first eight bytes. */
+    /** The first eight bytes of the file. */
     public static final long MAGIC = 0x31525453444D4358L;
 
     static final int PLACE = 1;
@@ -30,25 +30,22 @@ public final class CommandStream
     static final int IOC = 1;
     static final int FOK_BUDGET = 4;
 
-    /** Bytes before the first symbol. */
+    /** Length of the file header in bytes. */
     public static final int HEADER_LENGTH = 256;
-    /** Bytes of a symbol, and of a command. */
+    /** Length of a symbol or command record in bytes. */
     public static final int RECORD_LENGTH = 64;
 
     private static final int HIGHEST_PHASE = 2;
 
     /**
-     * A command as the file has it.
+     * A command record.
      *
-     * @param type             of it.
-     * @param orderType        of an order.
-     * @param side             0 to sell, 1 to buy.
-     * @param symbolOrCurrency id.
-     * @param uid              user.
-     * @param orderId          order or transfer.
-     * @param price            steps; of a transfer the amount.
-     * @param size             lots.
-     * @param reserveBidPrice  steps.
+     * @param side 0 to sell, 1 to buy.
+     * @param uid user id.
+     * @param orderId id of the order or transfer.
+     * @param price in price steps; for a transfer, the amount.
+     * @param size in lots.
+     * @param reserveBidPrice in price steps.
      */
     public record Command(
         int type,
@@ -64,15 +61,12 @@ public final class CommandStream
     }
 
     /**
-     * A pair as the file has it.
+     * A symbol record: one currency pair.
      *
-     * @param symbolId      of it.
-     * @param baseCurrency  of it.
-     * @param quoteCurrency of it.
-     * @param baseScaleK    minor units of a lot.
-     * @param quoteScaleK   minor units of a lot at one step.
-     * @param takerFee      minor units of quote, per lot.
-     * @param makerFee      the same.
+     * @param baseScaleK minor base units per lot.
+     * @param quoteScaleK minor quote units per lot and price step.
+     * @param takerFee minor quote units per lot.
+     * @param makerFee minor quote units per lot.
      */
     public record Symbol(
         int symbolId,
@@ -93,9 +87,9 @@ public final class CommandStream
     private final int benchCount;
 
     /**
-     * @param file   for messages.
-     * @param buffer with its content, little-endian.
-     * @throws BadInput if it breaks a rule of the format.
+     * Validates the little-endian content of a file. The path is for error messages.
+     *
+     * @throws BadInput if the content violates the format.
      */
     CommandStream(final Path file, final ByteBuffer buffer)
     {
@@ -126,19 +120,12 @@ public final class CommandStream
         }
     }
 
-    /**
-     * @param file to read.
-     * @return the stream in it.
-     * @throws IOException if it cannot be read.
-     */
     public static CommandStream read(final Path file) throws IOException
     {
         return new CommandStream(file, StreamFiles.map(file));
     }
 
-    /**
-     * @return all pairs, in the order of the file.
-     */
+    /** Returns all symbols in file order. */
     public List<Symbol> symbols()
     {
         return IntStream.range(0, symbolCount).mapToObj((symbol) -> new Symbol(
@@ -146,10 +133,6 @@ public final class CommandStream
             takerFee(symbol), makerFee(symbol))).toList();
     }
 
-    /**
-     * @param command by number from 0.
-     * @return the command; a new object.
-     */
     public Command command(final int command)
     {
         return new Command(type(command), orderType(command), side(command), symbolOrCurrency(command), uid(command),
@@ -246,7 +229,7 @@ public final class CommandStream
         }
     }
 
-    /** What is wrong with a record, for whoever finds out. */
+    /** Returns the exception for an invalid field of a record. */
     BadInput bad(final int command, final String field, final String rule, final Object found)
     {
         return BadInput.of(file, "record " + command, field, rule, found);
@@ -277,17 +260,13 @@ public final class CommandStream
         return benchCount;
     }
 
-    /**
-     * @return number of commands, the untimed ones too.
-     */
+    /** Returns the number of commands, including the untimed ones. */
     public int commandCount()
     {
         return setupCount + fillCount + benchCount;
     }
 
-    /**
-     * @return number of the first command of the timed part.
-     */
+    /** Returns the index of the first timed command. */
     public int benchStart()
     {
         return setupCount + fillCount;

@@ -1,18 +1,16 @@
 package io.lockstep.benchmarks.replay;
 
-/**
- * How our core is run.
- */
+/** The configuration in which Lockstep's core is timed. */
 public enum CoreMode
 {
-    /** Events encoded and hashed into memory; the core is shown the next few commands, as in a busy node. */
+    /** Events are encoded and hashed into memory, and upcoming commands are prefetched, as in a busy node. */
     CORE,
-    /** The same, but no command is known until it is given. */
+    /** As {@link #CORE}, without prefetching. */
     ONE_BY_ONE,
-    /** As {@link #CORE}, but client order ids do not count up, so each is looked up. */
+    /** As {@link #CORE}, but client order ids are not increasing, so each needs a duplicate look-up. */
     RANDOM_IDS,
-    /** Events told to nobody. */
+    /** Events are disabled. */
     UNHEARD,
-    /** Events encoded, hashed and recorded on disk, as a node's archive does. */
+    /** Events are encoded, hashed and recorded on disk, as by a node's archive. */
     RECORDED
 }

@@ -14,8 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Prepared commands through the whole core, one after the other on the calling thread: validation, idempotency, holds,
- * matching, fees, settlement, and events as the mode says.
+ * Runs prepared commands through the whole core on the calling thread: validation, deduplication, holds, matching,
+ * fees, settlement, and events according to the {@link CoreMode}.
  */
 final class CoreRun implements TimedRun
 {
@@ -30,7 +30,7 @@ final class CoreRun implements TimedRun
     private TradeCounter counter;
     private long notAppliedCount;
 
-    /** Hears how many trades there were. */
+    /** Counts trades, as the fingerprint of a run with events disabled. */
     private static final class TradeCounter extends NoEvents
     {
         long count;
@@ -42,13 +42,7 @@ final class CoreRun implements TimedRun
         }
     }
 
-    /**
-     * @param commands   to run.
-     * @param market     that they need.
-     * @param benchStart number of the first command that is timed.
-     * @param rules      of the instruments.
-     * @param mode       how to run them.
-     */
+    /** {@code benchStart} is the index of the first timed command. */
     CoreRun(
         final PreparedCommands commands,
         final Market market,

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Main of a process that times our core for {@link Worker}, after it has checked that the stream gives what is expected
- * of it. Its arguments: {@link CoreMode} and stream.
+ * The {@link Worker} process for Lockstep's core. It verifies the stream's expected results before timing it. The
+ * arguments are the {@link CoreMode} and the stream file.
  */
 public final class CoreWorker
 {
@@ -14,10 +14,6 @@ public final class CoreWorker
     {
     }
 
-    /**
-     * @param arguments mode and stream.
-     * @throws IOException if the stream or the input cannot be read.
-     */
     public static void main(final String[] arguments) throws IOException
     {
         final Path streamFile = Path.of(arguments[1]);

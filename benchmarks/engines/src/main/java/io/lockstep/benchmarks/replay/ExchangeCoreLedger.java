@@ -5,13 +5,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Users and free balances as exchange-core counts them, since they decide what it refuses: fees in quote units per lot,
- * buys held at their reserve price. Fed with what our core did. Its sums wrap as exchange-core's do, but for holds: a
- * stream whose holds overflow is no stream.
+ * Models exchange-core's users and free balances, which decide the commands that it rejects: fees are in quote units
+ * per lot, and buys are held at their reserve price. It is fed with Lockstep's trades. Sums wrap on overflow as in
+ * exchange-core, except holds: a stream whose holds overflow is invalid.
  */
 final class ExchangeCoreLedger
 {
-    /** A user: while it is known, it may place orders, even one that was suspended and came back by a fill. */
+    /**
+     * A user's free balances. Any user with a profile may place orders, even a suspended one that a fill has recreated.
+     */
     private static final class Profile
     {
         final TreeMap<Integer, Long> freeByCurrency = new TreeMap<>();
@@ -110,11 +112,8 @@ final class ExchangeCoreLedger
     }
 
     /**
-     * Check and hold for an order to be placed in a symbol that exists.
+     * Runs exchange-core's risk check for an order in an existing symbol, and holds its funds. Returns the result code.
      *
-     * @param command to place it.
-     * @param symbol  of it.
-     * @return the result code.
      * @throws ArithmeticException if the hold overflows.
      */
     int hold(final int command, final int symbol)
@@ -158,7 +157,7 @@ final class ExchangeCoreLedger
             Math.multiplyExact(size, stream.takerFee(symbol)));
     }
 
-    /** What a resting order locks. */
+    /** Returns the amount that a resting order locks. */
     long locked(final StreamOrder order)
     {
         return order.isBid ? bidHold(order.symbol, order.leaves(), order.reserveBidPrice) :
@@ -178,7 +177,7 @@ final class ExchangeCoreLedger
         party(order.uid).add(lockedCurrency(order), amount);
     }
 
-    /** Move the money of a fill. */
+    /** Settles a fill. */
     void settle(final StreamOrder taker, final StreamOrder maker, final long price, final long lots)
     {
         final int symbol = taker.symbol;
@@ -192,7 +191,8 @@ final class ExchangeCoreLedger
         if (taker.isBid)
         {
             makerParty.add(quote, lots * (price * quoteScaleK - makerFee));
-            // All of a budget is given back with the first fill, and each fill paid; so the order's end settles it.
+            // A budget order gets its whole budget back at the first fill and pays for each fill, which nets out at its
+            // end.
             takerParty.add(quote, taker.isBudget ?
                 (0 == taker.filled ? taker.reserveBidPrice * quoteScaleK : 0) - lots * price * quoteScaleK :
                 lots * (taker.reserveBidPrice - price) * quoteScaleK);
@@ -218,9 +218,7 @@ final class ExchangeCoreLedger
         return adjustments;
     }
 
-    /**
-     * @return free amounts by uid and currency, both ascending; a new map.
-     */
+    /** Returns a new map of free amounts by user id and currency, both ascending. */
     TreeMap<Long, TreeMap<Integer, Long>> freeByUid()
     {
         final TreeMap<Long, TreeMap<Integer, Long>> freeByUid = new TreeMap<>();

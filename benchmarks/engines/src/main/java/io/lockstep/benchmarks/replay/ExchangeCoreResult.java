@@ -1,8 +1,6 @@
 package io.lockstep.benchmarks.replay;
 
-/**
- * exchange-core's result codes, as a stream's expected results hold them.
- */
+/** exchange-core's result codes, as they appear in a stream's expected results. */
 final class ExchangeCoreResult
 {
     static final int SUCCESS = 100;

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * The records of an {@code expected-events.bin}, compared one by one with what happens; remembers the first difference.
+ * Compares the records of an {@code expected-events.bin} with the actual events, in order, and keeps the first
+ * difference.
  */
 final class ExpectedEvents
 {
@@ -22,9 +23,9 @@ final class ExpectedEvents
     private String firstDifference;
 
     /**
-     * @param file   for messages.
-     * @param buffer with its content, little-endian.
-     * @throws BadInput if its length is not one of whole records.
+     * Wraps the little-endian content of a file. The path is for error messages.
+     *
+     * @throws BadInput if the last record is truncated.
      */
     ExpectedEvents(final Path file, final ByteBuffer buffer)
     {
@@ -88,9 +89,7 @@ final class ExpectedEvents
         }
     }
 
-    /**
-     * @return what differs first, or null; after the last event.
-     */
+    /** Returns a description of the first difference, or null. Call it after the last event. */
     String firstDifference()
     {
         return null == firstDifference && record < count ?

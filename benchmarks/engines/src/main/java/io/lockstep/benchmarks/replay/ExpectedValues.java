@@ -22,9 +22,9 @@ final class ExpectedValues
     private final Map<String, String> values = new LinkedHashMap<>();
 
     /**
-     * @param file to read.
-     * @throws IOException if it cannot be read.
-     * @throws BadInput    if it is no text, or gives a name twice.
+     * Reads the file.
+     *
+     * @throws BadInput if it is not UTF-8 text, or repeats a name.
      */
     ExpectedValues(final Path file) throws IOException
     {
@@ -59,19 +59,13 @@ final class ExpectedValues
         return values.get(name);
     }
 
-    /**
-     * @param results that came out.
-     * @return names of both.
-     */
+    /** Returns the names that have both an actual and an expected value. */
     List<String> commonNames(final Map<String, String> results)
     {
         return results.keySet().stream().filter(values::containsKey).toList();
     }
 
-    /**
-     * @param results that came out.
-     * @return the first of them that is not as expected, with both values, or null.
-     */
+    /** Returns a description of the first result that differs from its expected value, or null. */
     String firstDifference(final Map<String, String> results)
     {
         for (final String name : values.keySet())
@@ -92,7 +86,7 @@ final class ExpectedValues
         return null;
     }
 
-    /** Maps are the same in any order, and with or without what is zero. */
+    /** Compares two values. Maps are compared ignoring their order and their zero entries. */
     private static boolean isSame(final String expected, final String actual)
     {
         return expected.equals(actual) ||

@@ -1,13 +1,11 @@
 package io.lockstep.benchmarks.replay;
 
-/**
- * The rules of the instruments that commands run under.
- */
+/** The fees and filters of the instruments in a replay. */
 enum InstrumentRules
 {
-    /** No fees and no band: what the other engine's expected results presume. */
+    /** No fees and no price band, as the other engine's expected results assume. */
     PLAIN(0, 0, 0, 0),
-    /** Fees on both sides, a price band and a least notional: what is timed. */
+    /** Maker and taker fees, a price band and a minimum notional. Timed runs use these. */
     FULL(200, 400, 10_000, 1);
 
     final int makerFeePpm;

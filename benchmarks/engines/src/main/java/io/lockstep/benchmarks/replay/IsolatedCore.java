@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/**
- * {@link TimedCore} in a class loader of its own. Not safe for use by several threads.
- */
+/** Runs a {@link TimedCore} in its own class loader, so that its JIT profile is separate. Single-threaded. */
 final class IsolatedCore implements UnaryOperator<String>, AutoCloseable
 {
     private final URLClassLoader loader;
@@ -60,15 +58,7 @@ final class IsolatedCore implements UnaryOperator<String>, AutoCloseable
         return urls;
     }
 
-    /**
-     * Find out whether a stream can be run under all rules.
-     *
-     * @param commands   of the stream.
-     * @param benchStart number of the first command that is timed.
-     * @param streamFile that they are of.
-     * @return the rules that refuse none.
-     * @throws IOException if a class path entry cannot be closed.
-     */
+    /** Returns the FULL rules if the core applies every command of the stream under them, else PLAIN. */
     static InstrumentRules fittingRules(final long[] commands, final int benchStart, final Path streamFile)
         throws IOException
     {
@@ -85,7 +75,7 @@ final class IsolatedCore implements UnaryOperator<String>, AutoCloseable
         return timedCore.apply(what);
     }
 
-    /** One run; values by name. */
+    /** Performs one timed run and returns its values by name. */
     Map<String, String> run()
     {
         return Timing.parse(apply(Timing.RUN));

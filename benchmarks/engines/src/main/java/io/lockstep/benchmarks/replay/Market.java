@@ -6,16 +6,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/**
- * What commands need to be there: assets and instruments, the same on any machine.
- */
+/** Creates the assets and instruments that a stream's commands need, identically in every state machine. */
 interface Market
 {
-    /**
-     * @param streamFile of either format.
-     * @return what its commands need.
-     * @throws IOException if it cannot be read.
-     */
+    /** Returns the market for a stream file of either format. */
     static Market of(final Path streamFile) throws IOException
     {
         final ByteBuffer buffer = StreamFiles.map(streamFile);
@@ -24,14 +18,8 @@ interface Market
             new BookMarket(new BookMessages(streamFile, buffer));
     }
 
-    /**
-     * @param machine that is new.
-     * @param rules   of the instruments.
-     */
+    /** Initialises a new state machine with the assets and instruments. */
     void open(ExchangeStateMachine machine, InstrumentRules rules);
 
-    /**
-     * @return number of instruments.
-     */
     int instrumentCount();
 }

@@ -15,37 +15,32 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
-/** A listener that hears nothing: those that hear something of it extend this one. */
+/** An event listener that ignores all events. Subclasses override the ones they need. */
 class NoEvents implements ExchangeEvents
 {
     @Override
     public void onGenesis(final long chainId)
     {
-        // Not heard.
     }
 
     @Override
     public void onAssetCreated(final Asset asset)
     {
-        // Not heard.
     }
 
     @Override
     public void onInstrumentCreated(final Instrument instrument)
     {
-        // Not heard.
     }
 
     @Override
     public void onAccountCreated(final Account account)
     {
-        // Not heard.
     }
 
     @Override
     public void onAccountChanged(final Account account)
     {
-        // Not heard.
     }
 
     @Override
@@ -55,45 +50,38 @@ class NoEvents implements ExchangeEvents
         final long auctionPriceTicks,
         final long auctionLots)
     {
-        // Not heard.
     }
 
     @Override
     public void onFeesChanged(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
-        // Not heard.
     }
 
     @Override
     public void onOrderListCreated(final long listId, final PlaceOrderList list)
     {
-        // Not heard.
     }
 
     @Override
     public void onOrderHoldRaised(
         final Order order, final int holdAsset, final long addedAmount, final BalanceLeg after)
     {
-        // Not heard.
     }
 
     @Override
     public void onOrderPending(final Order order, final long accountSeq)
     {
-        // Not heard.
     }
 
     @Override
     public void onOrderFollowing(final Order order, final long priceTicks)
     {
-        // Not heard.
     }
 
     @Override
     public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
     {
-        // Not heard.
     }
 
     @Override
@@ -104,14 +92,12 @@ class NoEvents implements ExchangeEvents
     @Override
     public void onBalanceChanged(final BalanceChange change)
     {
-        // Not heard.
     }
 
     @Override
     public void onOrderAccepted(
         final Order order, final long accountSeq, final int holdAsset, final BalanceLeg after)
     {
-        // Not heard.
     }
 
     @Override
@@ -124,7 +110,6 @@ class NoEvents implements ExchangeEvents
         final long releasedAmount,
         final BalanceLeg after)
     {
-        // Not heard.
     }
 
     @Override
@@ -137,14 +122,12 @@ class NoEvents implements ExchangeEvents
         final long releasedAmount,
         final BalanceLeg after)
     {
-        // Not heard.
     }
 
     @Override
     public void onOrderMoved(
         final Order order, final long accountSeq, final int holdAsset, final long addedAmount, final BalanceLeg after)
     {
-        // Not heard.
     }
 
     @Override
@@ -155,13 +138,11 @@ class NoEvents implements ExchangeEvents
         final int holdAsset,
         final BalanceLeg after)
     {
-        // Not heard.
     }
 
     @Override
     public void onTrade(final Trade trade)
     {
-        // Not heard.
     }
 
     @Override
@@ -173,12 +154,10 @@ class NoEvents implements ExchangeEvents
         final int assetId,
         final RequestId requestId)
     {
-        // Not heard.
     }
 
     @Override
     public void onStateHashTaken(final long stateHash)
     {
-        // Not heard.
     }
 }

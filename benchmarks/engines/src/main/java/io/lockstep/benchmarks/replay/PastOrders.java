@@ -14,12 +14,12 @@ import io.lockstep.core.types.TimeInForce;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Makes a core remember as many ended orders as it does after it has run for a while: then their tables are as large as
- * they get, and for every further one another is forgotten. Nothing else is left of them but an account without money.
+ * Fills a new core's window of closed orders, so that timing sees the steady state: the tables are at full size, and
+ * each closing order evicts another. The only other trace is one empty account.
  */
 final class PastOrders
 {
-    /** How many there are; the next order's id is one more. */
+    /** Number of preloaded orders. The next order id is one more. */
     static final int COUNT = ExchangeLimits.MAX_CLOSED_ORDERS;
 
     private static final long ACCOUNT_ID = 1L << 40;
@@ -28,7 +28,7 @@ final class PastOrders
     {
     }
 
-    /** Give a machine with an instrument 1, and no order yet, its past. */
+    /** Places and closes the orders. The state machine must have instrument 1 and no orders yet. */
     static void placeIn(final ExchangeStateMachine machine)
     {
         final Instrument instrument = machine.referenceData().instrument(1);

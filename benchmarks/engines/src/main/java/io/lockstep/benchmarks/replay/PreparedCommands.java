@@ -19,8 +19,8 @@ import java.util.Arrays;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Commands for the core in a flat array, ready to be given to one machine after another: so that what is timed is the
- * core and not the translation. Client order ids are made of the command's number.
+ * Translated commands in a flat array that can be applied to many state machines, so that timing excludes the
+ * translation. Client order ids are derived from the command's index.
  */
 final class PreparedCommands
 {
@@ -34,7 +34,7 @@ final class PreparedCommands
     static final int MOVE = 8;
 
     private static final int LONGS_PER_COMMAND = 6;
-    /** From the lowest bit: three bytes of codes, a byte of kind, a byte of label, then the instrument. */
+    /** Packed, from the lowest bit: three bytes of enum codes, the kind, the label, then the instrument id. */
     private static final int CODES = 0;
     private static final int ACCOUNT_ID = 1;
     private static final int TARGET_OR_ASSET = 2;
@@ -56,38 +56,31 @@ final class PreparedCommands
     private long[] commands = new long[LONGS_PER_COMMAND * 1024];
     private int count;
     private long ordersBefore;
-    /** Odd, so that no two commands get the same id. */
+    /** Always odd, so that multiplying by it gives every command a distinct id. */
     private int idFactor = 1;
 
-    /** None yet. */
     PreparedCommands()
     {
     }
 
-    /**
-     * @param commands as {@link #toArray} gave them.
-     */
     PreparedCommands(final long[] commands)
     {
         this.commands = commands;
         count = commands.length / LONGS_PER_COMMAND;
     }
 
-    /**
-     * @return all commands; a new array.
-     */
     long[] toArray()
     {
         return Arrays.copyOf(commands, count * LONGS_PER_COMMAND);
     }
 
-    /** The orders that commands name have ids that are so much higher than when the commands were prepared. */
+    /** Offsets all referenced order ids by the number of orders that were preloaded into the state machine. */
     void ordersBefore(final long count)
     {
         ordersBefore = count;
     }
 
-    /** Client order ids count up unless this is set. */
+    /** Scrambles the client order ids, which otherwise count up. */
     void hasRandomIds(final boolean hasRandomIds)
     {
         idFactor = hasRandomIds ? 0x9E37_79B1 : 1;
@@ -103,7 +96,7 @@ final class PreparedCommands
         return CommandLabel.of((int)(commands[index * LONGS_PER_COMMAND + CODES] >>> LABEL_SHIFT) & 0xFF);
     }
 
-    /** Append a command; returns its number. */
+    /** Appends a command and returns its index. */
     int add(
         final int kind,
         final long accountId,
@@ -128,7 +121,7 @@ final class PreparedCommands
         return count++;
     }
 
-    /** Say what the last command is called. */
+    /** Sets the label of the last command. */
     void label(final CommandLabel label)
     {
         commands[(count - 1) * LONGS_PER_COMMAND + CODES] |= (long)label.ordinal() << LABEL_SHIFT;
@@ -139,20 +132,20 @@ final class PreparedCommands
         return side.code() | orderType.code() << 8 | timeInForce.code() << 16;
     }
 
-    /** Cluster time of a command. */
+    /** Returns the cluster time of a command. */
     static long timeNs(final int index)
     {
         return START_TIME_NS + index * TIME_STEP_NS;
     }
 
-    /** Tell a machine the time of a command and give it the command. */
+    /** Advances the state machine's time to the command's, and applies the command. */
     void apply(final int index, final ExchangeStateMachine machine)
     {
         machine.advanceTime(timeNs(index));
         give(index, machine);
     }
 
-    /** Give a machine, which knows the time, one command; returns its answer. */
+    /** Applies a command without advancing the time. */
     CommandOutcome give(final int index, final ExchangeStateMachine machine)
     {
         final int at = index * LONGS_PER_COMMAND;
@@ -193,7 +186,7 @@ final class PreparedCommands
         }
     }
 
-    /** Show a machine commands that it will be given next. */
+    /** Prefetches for a range of upcoming commands. */
     void show(final int begin, final int end, final Lookahead lookahead)
     {
         for (int index = begin; index < end; index++)
@@ -267,7 +260,7 @@ final class PreparedCommands
         return money;
     }
 
-    /** Eight letters of the alphabet's first sixteen. */
+    /** Encodes an int as eight letters from A to P, one per hex digit. */
     static long digits(final int index)
     {
         long spread = index & 0xFFFF_FFFFL;

@@ -16,9 +16,9 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * Runs files of other engines' commands through our core, checks what comes of them against what lies beside the files,
- * and times the core. Results are lines of {@code name=value} on standard output, what is wrong is on standard error.
- * Exit codes: 0 equal, or nothing to compare with; 1 different; 2 bad input or usage.
+ * The {@code replay} command: runs other engines' command files through Lockstep's core, compares the outcome with the
+ * expected results beside them, and times the core. Results go to standard output as {@code name=value} lines, and
+ * errors to standard error. Exit codes: 0 equal or nothing to compare; 1 different; 2 bad input or usage.
  */
 @Command(
     name = "replay",
@@ -82,9 +82,6 @@ public final class Replay implements Callable<Integer>
         this.err = err;
     }
 
-    /**
-     * @param arguments see {@code --help}.
-     */
     public static void main(final String[] arguments)
     {
         System.exit(execute(System.out, System.err, arguments));

@@ -13,8 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Hears what our core does with a stream and tells it in the stream's words: which order of ours is which of theirs,
- * and whose money moves.
+ * Converts the core's events into exchange-core's terms: it maps order ids, and updates the recorder and the ledger.
  */
 final class ReplayListener extends NoEvents
 {
@@ -31,26 +30,26 @@ final class ReplayListener extends NoEvents
         this.ledger = ledger;
     }
 
-    /** The order that the next command brings, or moves. */
+    /** Sets the order that the next command places or moves. */
     void arriving(final StreamOrder order)
     {
         arriving = order;
         remainderLots = 0;
     }
 
-    /** Lots of the order that arrived last which neither traded nor rest. */
+    /** Returns the lots of the latest incoming order that neither traded nor rest. */
     long remainderLots()
     {
         return remainderLots;
     }
 
-    /** Why the core refused a command, which it never should; NONE if it did not. */
+    /** Returns the code of an unexpected reject by the core, or NONE. */
     RejectCode refusal()
     {
         return refusal;
     }
 
-    /** The last one was as it should be. */
+    /** Clears the last reject, which was expected. */
     void forgetRefusal()
     {
         refusal = RejectCode.NONE;
@@ -127,7 +126,7 @@ final class ReplayListener extends NoEvents
         final long releasedAmount,
         final BalanceLeg after)
     {
-        // A filled order by budget is closed once more to give back what it did not spend.
+        // A filled budget order gets one more close event, which releases its unspent budget.
         final StreamOrder closed = byOurId.remove(order.orderId());
         if (null != closed)
         {

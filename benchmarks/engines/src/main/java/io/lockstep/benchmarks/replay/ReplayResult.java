@@ -4,9 +4,7 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * What a replayed stream gave, and whether that is what was expected of it.
- */
+/** The values that a replay produced, and their first difference from the expected results. */
 final class ReplayResult
 {
     private final Map<String, String> values = new LinkedHashMap<>();
@@ -18,17 +16,12 @@ final class ReplayResult
         return values;
     }
 
-    /**
-     * @param count of expected values that were looked at.
-     */
     void checked(final int count)
     {
         checkedCount += count;
     }
 
-    /**
-     * @param difference found, or null; only the first counts.
-     */
+    /** Records a difference, unless it is null or an earlier one exists. */
     void differs(final String difference)
     {
         if (null == firstDifference)
@@ -52,7 +45,7 @@ final class ReplayResult
         values.forEach((name, value) -> out.println(name + "=" + value));
     }
 
-    /** {@code equal} and how much of it, {@code different}, or {@code unchecked}. */
+    /** Returns {@code equal} with the number of values compared, {@code different}, or {@code unchecked}. */
     String verdict()
     {
         return isDifferent() ? "different" :

@@ -6,9 +6,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Times the timed part of prepared commands through the whole core, each run over fresh state.
- */
+/** Measures the core's speed on the timed part of a stream, each run over fresh state. */
 final class ReplaySpeed
 {
     private static final double NS_PER_S = 1_000_000_000.0;
@@ -16,10 +14,7 @@ final class ReplaySpeed
     private final int warmUpCount;
     private final int runCount;
 
-    /**
-     * @param warmUpCount runs before the clock counts.
-     * @param runCount    runs that are timed, at least 1.
-     */
+    /** There must be at least one timed run after the warm-up runs. */
     ReplaySpeed(final int warmUpCount, final int runCount)
     {
         this.warmUpCount = warmUpCount;
@@ -27,13 +22,10 @@ final class ReplaySpeed
     }
 
     /**
-     * Fees, price band and least notional are on, unless a command would be refused because of them.
+     * Adds the {@code speed.*} values to the results. Fees, price band and minimum notional are on, unless they would
+     * reject a command.
      *
-     * @param commands   to run.
-     * @param streamFile that they are of.
-     * @param benchStart number of the first command that is timed.
-     * @param results    to add the figures to.
-     * @throws IOException if the stream cannot be read.
+     * @param benchStart index of the first timed command.
      */
     void measure(
         final PreparedCommands commands,

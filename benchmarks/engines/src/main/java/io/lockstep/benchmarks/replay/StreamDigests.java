@@ -4,23 +4,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Digests of what a stream did, as its format defines them. Fed by either engine: first with what happens, in the order
- * in which it happens, then with the final books, symbols ascending, asks before bids, best first, and the balances,
- * users and currencies ascending. Not safe for use by several threads.
+ * The digests of a stream's outcome, as its format defines them. Either engine feeds them in this order: events as they
+ * happen; the final books, by ascending symbol, asks before bids, best price first; the final balances, by ascending
+ * user and currency. Prices are in price steps. Single-threaded.
  */
 public final class StreamDigests
 {
-    /** Kind of an event: two orders met. */
+    /** Event kind: a trade. */
     public static final int TRADE = 0;
-    /** Kind of an event: a cancel or a reduction. */
+    /** Event kind: a cancel or a reduction. */
     public static final int REDUCE = 1;
-    /** Kind of an event: what neither traded nor rests. */
+    /** Event kind: the remainder of an order that neither traded nor rests. */
     public static final int REJECT = 2;
-    /** Kind of an event: a command that did not succeed. */
+    /** Event kind: a command that did not succeed. */
     public static final int NON_SUCCESS = 3;
-    /** Flag of an event: the order that arrived, or was changed, has ended. */
+    /** Event flag: the incoming or modified order has closed. */
     public static final int TAKER_COMPLETED = 1;
-    /** Flag of a trade: the order that rested has ended. */
+    /** Trade flag: the resting order has closed. */
     public static final int MAKER_COMPLETED = 2;
 
     private static final int SUCCESS = 100;
@@ -28,8 +28,8 @@ public final class StreamDigests
     private final Digest trades = new Digest();
     private final Digest results = new Digest();
     /**
-     * The format does not say what a record of a result other than success holds beside its kind and sequence; one
-     * digest for each reading: the command's ids, nothing, all of the command.
+     * The format leaves the fields of a NON_SUCCESS record undefined, so there is one digest per interpretation: the
+     * command's ids, zeros, or all of the command's fields.
      */
     private final Digest[] events = {new Digest(), new Digest(), new Digest()};
     private final Digest l2 = new Digest();
@@ -40,18 +40,13 @@ public final class StreamDigests
     private long tradeCount;
 
     /**
-     * Something happened.
+     * Adds a matching event.
      *
-     * @param kind            of it.
-     * @param flags           of it.
-     * @param seq             of the command.
-     * @param takerOrderId    order that the command names.
-     * @param takerUid        its user.
-     * @param makerOrderId    order that rested; 0 for none.
-     * @param makerUid        its user; 0 for none.
-     * @param price           of it, steps.
-     * @param lots            of it.
-     * @param bidderHoldPrice price at which the buyer's money is held.
+     * @param seq sequence number of the command.
+     * @param takerOrderId order that the command refers to.
+     * @param makerOrderId resting order; 0 for none.
+     * @param makerUid user of the resting order; 0 for none.
+     * @param bidderHoldPrice price at which the buyer's funds are held.
      */
     public void onEvent(
         final int kind,
@@ -77,17 +72,7 @@ public final class StreamDigests
         }
     }
 
-    /**
-     * A command has ended.
-     *
-     * @param resultCode   of exchange-core.
-     * @param seq          of the command, as the others.
-     * @param orderId      that it names.
-     * @param uid          of the user.
-     * @param price        steps.
-     * @param lots         of it.
-     * @param reservePrice steps.
-     */
+    /** Adds a command's exchange-core result code, with the command's fields. */
     public void onResult(
         final int resultCode,
         final long seq,
@@ -120,31 +105,14 @@ public final class StreamDigests
             .mix(price).mix(lots).mix(reservePrice).mix(0);
     }
 
-    /**
-     * A price at which orders rest in the end.
-     *
-     * @param symbolId of the book.
-     * @param side     0 for asks, 1 for bids.
-     * @param price    steps.
-     * @param lots     of all orders.
-     * @param orders   number of them.
-     */
+    /** Adds a price level of the final book. The side is 0 for asks, 1 for bids. */
     public void onLevel(final int symbolId, final int side, final long price, final long lots, final long orders)
     {
         l2.mix(symbolId).mix(side).mix(price).mix(lots).mix(orders);
     }
 
     /**
-     * An order that rests in the end.
-     *
-     * @param symbolId     of the book.
-     * @param side         0 for an ask, 1 for a bid.
-     * @param orderId      of it.
-     * @param uid          its user.
-     * @param price        steps.
-     * @param size         lots that it began with.
-     * @param filled       lots of them that have traded.
-     * @param reservePrice steps.
+     * Adds an order of the final book. The side is 0 for an ask, 1 for a bid. {@code size} includes the filled lots.
      */
     public void onOrder(
         final int symbolId,
@@ -159,14 +127,7 @@ public final class StreamDigests
         l3.mix(symbolId).mix(side).mix(orderId).mix(uid).mix(price).mix(size).mix(filled).mix(reservePrice);
     }
 
-    /**
-     * A balance in the end.
-     *
-     * @param uid      its user.
-     * @param currency of it.
-     * @param free     to be used.
-     * @param locked   by orders.
-     */
+    /** Adds a final balance. */
     public void onBalance(final long uid, final int currency, final long free, final long locked)
     {
         if (0 != free)
@@ -180,8 +141,9 @@ public final class StreamDigests
     }
 
     /**
-     * @param values        to add result codes, trades and digests to.
-     * @param expectedEvent digest that is expected, or null: of the readings of the format the one that meets it.
+     * Adds the result codes, the trade count and the digests to the values.
+     *
+     * @param expectedEvent expected event digest, or null; selects the interpretation of the format that matches it.
      */
     public void addTo(final Map<String, String> values, final String expectedEvent)
     {

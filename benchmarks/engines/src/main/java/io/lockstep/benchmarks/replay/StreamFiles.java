@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The streams that a path names: one file, or all in a folder, or all in an archive, which is unpacked for as long as
- * this is open.
+ * Finds the stream files at a path: one file, a folder, or an archive. An archive is unpacked into a temporary folder
+ * until {@link #close}.
  */
 public final class StreamFiles implements AutoCloseable
 {
@@ -29,11 +29,7 @@ public final class StreamFiles implements AutoCloseable
     private final boolean isTemporary;
     private final List<Path> streams;
 
-    /**
-     * @param given to find streams in.
-     * @throws IOException if it cannot be read.
-     * @throws BadInput    if it is not there, is no archive though it is called one, or has no streams.
-     */
+    /** @throws BadInput if the path does not exist, is a corrupt archive, or has no streams. */
     public StreamFiles(final Path given) throws IOException
     {
         this.given = given;
@@ -97,28 +93,21 @@ public final class StreamFiles implements AutoCloseable
         }
     }
 
-    /**
-     * @return all of them, sorted.
-     */
     public List<Path> streams()
     {
         return streams;
     }
 
-    /**
-     * @param stream one of them.
-     * @return how to call it: by its place in the archive or folder.
-     */
+    /** Returns a stream's display name: its path within the archive or folder. */
     String nameOf(final Path stream)
     {
         return root.equals(stream) ? given.toString() : given + ":" + root.relativize(stream);
     }
 
     /**
-     * @param file to map.
-     * @return its content, little-endian.
-     * @throws IOException if it cannot be read.
-     * @throws BadInput    if it is too large.
+     * Memory-maps a file, little-endian.
+     *
+     * @throws BadInput if it has 2 GiB or more.
      */
     static ByteBuffer map(final Path file) throws IOException
     {
@@ -141,9 +130,7 @@ public final class StreamFiles implements AutoCloseable
         }
     }
 
-    /**
-     * @param folder to delete with all that is in it.
-     */
+    /** Deletes a folder recursively. */
     public static void delete(final Path folder)
     {
         try (Stream<Path> files = Files.walk(folder))

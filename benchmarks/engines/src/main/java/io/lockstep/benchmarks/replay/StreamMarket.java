@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * A stream's currencies and symbols as assets and instruments of ours: one lot is {@code baseScaleK} minor units of
- * base, and at one step it costs {@code quoteScaleK} of quote, exactly theirs.
+ * Maps a stream's currencies and symbols exactly to Lockstep assets and instruments: one lot is {@code baseScaleK}
+ * minor base units, and costs {@code quoteScaleK} minor quote units per price step.
  */
 final class StreamMarket implements Market
 {
@@ -27,10 +27,7 @@ final class StreamMarket implements Market
     private final Map<Integer, Integer> symbolById = new HashMap<>();
     private final int[] priceScales;
 
-    /**
-     * @param stream whose currencies and symbols to use.
-     * @throws BadInput if a symbol cannot be an instrument.
-     */
+    /** @throws BadInput if a symbol cannot be represented as an instrument. */
     StreamMarket(final CommandStream stream)
     {
         this.stream = stream;
@@ -66,7 +63,7 @@ final class StreamMarket implements Market
         assetByCurrency.putIfAbsent(currency, assetByCurrency.size() + 1);
     }
 
-    /** The fewest decimals of a price that make a step of it a whole tick. */
+    /** Returns the smallest price scale at which a price step is a whole mantissa. */
     private int priceScale(final int symbol)
     {
         final long baseScaleK = stream.baseScaleK(symbol);
@@ -85,13 +82,13 @@ final class StreamMarket implements Market
         return scale;
     }
 
-    /** Its index, or -1 for a symbol that does not exist. */
+    /** Returns the symbol's index, or -1 for an unknown id. */
     int symbol(final int symbolId)
     {
         return symbolById.getOrDefault(symbolId, -1);
     }
 
-    /** Symbols by ascending id. */
+    /** Returns the symbol indexes by ascending symbol id. */
     Iterable<Integer> symbolsById()
     {
         return new TreeMap<>(symbolById).values();
@@ -102,7 +99,6 @@ final class StreamMarket implements Market
         return assetByCurrency.get(currency);
     }
 
-    /** Currencies by asset id. */
     Map<Integer, Integer> currencyByAsset()
     {
         final Map<Integer, Integer> currencyByAsset = new TreeMap<>();
@@ -115,7 +111,7 @@ final class StreamMarket implements Market
         return symbol + 1;
     }
 
-    /** Mantissa of one step. */
+    /** Returns the mantissa of one price step. */
     long tickSize(final int symbol)
     {
         long tick = stream.quoteScaleK(symbol);
@@ -126,7 +122,7 @@ final class StreamMarket implements Market
         return tick / stream.baseScaleK(symbol);
     }
 
-    /** Mantissa of one lot. */
+    /** Returns the mantissa of one lot. */
     long lotSize(final int symbol)
     {
         return stream.baseScaleK(symbol);

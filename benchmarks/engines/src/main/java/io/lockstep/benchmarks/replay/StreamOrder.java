@@ -1,8 +1,8 @@
 package io.lockstep.benchmarks.replay;
 
 /**
- * An order of a stream: what the other engine knows of it, and where it stands in ours. Lots are counted as they count:
- * {@code size} shrinks when the order is reduced, {@code filled} stays through a move.
+ * One order of a stream, with its state in both engines. Lots follow exchange-core: {@code size} shrinks when the order
+ * is reduced, and {@code filled} survives a move.
  */
 final class StreamOrder
 {
@@ -14,12 +14,12 @@ final class StreamOrder
     final long reserveBidPrice;
     long size;
     long filled;
-    /** The id that ours has given it last. */
+    /** The order's latest id in Lockstep. */
     long ourOrderId;
-    /** Its whole quantity in ours: a move begins a new order with what is left. */
+    /** The order's total quantity in Lockstep, where a replacement starts a new order with the remainder. */
     long ourLots;
     boolean isLive;
-    /** Where it rests. */
+    /** The price at which the order rests. */
     long price;
 
     StreamOrder(

@@ -3,8 +3,8 @@ package io.lockstep.benchmarks.replay;
 import java.util.Map;
 
 /**
- * What our core did with a stream, in the words of the stream's expected results. Fed in the order in which things
- * happened.
+ * Records Lockstep's outcome of a stream in the form of its expected results: events, digests and counts. Calls must be
+ * in the order of execution.
  */
 final class StreamRecorder
 {
@@ -23,11 +23,7 @@ final class StreamRecorder
     private long rejectCount;
     private long rejectedLots;
 
-    /**
-     * @param stream         that is replayed.
-     * @param expectedEvents to compare with on the way, or null.
-     * @param digests        to feed.
-     */
+    /** {@code expectedEvents} is compared as events arrive; it may be null. */
     StreamRecorder(final CommandStream stream, final ExpectedEvents expectedEvents, final StreamDigests digests)
     {
         this.stream = stream;
@@ -93,7 +89,7 @@ final class StreamRecorder
         }
     }
 
-    /** A command has ended; one without success had no other event. */
+    /** Records a command's result code. A failed command has no other event. */
     void end(final int resultCode)
     {
         digests.onResult(resultCode, stream.seq(command), stream.orderId(command), stream.uid(command),
@@ -104,9 +100,6 @@ final class StreamRecorder
         }
     }
 
-    /**
-     * @param results to add the counts to.
-     */
     void addTo(final Map<String, String> results)
     {
         results.put("trades.volumeLots", Long.toString(tradedLots));

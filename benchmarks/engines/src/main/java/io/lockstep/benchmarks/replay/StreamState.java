@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * The final books of a stream, read from our machine, and the balances that go with them by exchange-core's formulas:
- * as digests, sums, and the rows of {@code expected-*.csv}. Symbols by rising id, asks from the best, then bids from
- * the best.
+ * Collects the final books from Lockstep's state, and the matching balances by exchange-core's formulas, as digests,
+ * sums and the rows of {@code expected-*.csv}. The order is by symbol id, asks then bids, best price first. Other state
+ * is ignored.
  */
 final class StreamState implements StateVisitor
 {
@@ -45,12 +45,7 @@ final class StreamState implements StateVisitor
     private long orderCount;
     private long levelCount;
 
-    /**
-     * @param stream      that was run.
-     * @param translation that has run it.
-     * @param digests     to feed.
-     * @param hasRows     whether to make the rows, which take room.
-     */
+    /** {@code hasRows} selects whether the CSV rows are built, which takes memory. */
     StreamState(
         final CommandStream stream,
         final StreamTranslation translation,
@@ -138,9 +133,6 @@ final class StreamState implements StateVisitor
         }
     }
 
-    /**
-     * @param results to add the values to.
-     */
     void addTo(final Map<String, String> results)
     {
         results.put("final.orders", Long.toString(orderCount));
@@ -151,9 +143,7 @@ final class StreamState implements StateVisitor
         results.put("sumLocked", sumLocked.toString());
     }
 
-    /**
-     * @return rows by the name of the expected file that should have them.
-     */
+    /** Returns the rows by the name of the file with their expected values. */
     Map<String, List<String>> tables()
     {
         final Map<String, List<String>> tables = new LinkedHashMap<>();
@@ -174,7 +164,7 @@ final class StreamState implements StateVisitor
             .add(checked(order, translation.listener().orderOf(order.orderId())));
     }
 
-    /** What is told of an order must be what the core holds of it, not what its events made us believe. */
+    /** Checks that the quantity tracked from events matches the order in the core's state. */
     private static StreamOrder checked(final Order ours, final StreamOrder theirs)
     {
         if (null == theirs || theirs.leaves() != ours.leavesLots())
@@ -188,32 +178,28 @@ final class StreamState implements StateVisitor
     @Override
     public void onAsset(final Asset asset, final long netDeposits)
     {
-        // Not part of it.
     }
 
     @Override
     public void onInstrument(final Instrument instrument)
     {
-        // Not part of it.
     }
 
     @Override
     public void onAccount(final Account account)
     {
-        // Not part of it.
     }
 
     @Override
     public void onBalance(
         final Account account, final int assetId, final long available, final long held, final long version)
     {
-        // Compared on its own, without fees.
+        // {@link BalanceComparison} compares Lockstep's own balances.
     }
 
     @Override
     public void onClosedOrder(final OrderState order)
     {
-        // Not part of it.
     }
 
     @Override
@@ -226,14 +212,12 @@ final class StreamState implements StateVisitor
         final long available,
         final long held)
     {
-        // Not part of it.
     }
 
     @Override
     public void onPendingWithdrawal(
         final long accountId, final RequestId transferId, final int assetId, final long amount)
     {
-        // Not part of it.
     }
 
     @Override
@@ -243,38 +227,32 @@ final class StreamState implements StateVisitor
         final ContingencyType contingencyType,
         final RequestId clientListId)
     {
-        // No stream has lists.
     }
 
     @Override
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
-        // Nor countdowns.
     }
 
     @Override
     public void onFees(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
-        // Not part of it.
     }
 
     @Override
     public void onOrderRates(
         final long accountId, final int perTenSeconds, final int perDay, final int inTenSeconds, final int inDay)
     {
-        // Not part of it.
     }
 
     @Override
     public void onPendingOrder(final boolean isDue)
     {
-        // No stream has order lists.
     }
 
     @Override
     public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
     {
-        // No stream has orders that follow the price.
     }
 }

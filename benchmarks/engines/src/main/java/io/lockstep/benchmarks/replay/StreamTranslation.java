@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Makes commands of ours out of a stream of exchange-core's, by running it once through our core. What that engine has
- * and ours has not is here: it limits a move by a reserve price; it lets an id be used again, and matches but does not
- * rest an order whose id is in use; it refuses for lack of funds by its own fees and holds.
+ * Translates an exchange-core stream into Lockstep commands by running it once through the core. It emulates the rules
+ * that only exchange-core has: a reserve price limits a move; an order id can be reused; an order whose id is in use
+ * matches but does not rest; and its own fees and holds decide a reject for insufficient funds.
  */
 final class StreamTranslation
 {
-    /** Ours keeps the first for its revenue. */
+    /** Account 1 is Lockstep's revenue account. */
     private static final long FIRST_ACCOUNT_ID = 2;
 
     private final CommandStream stream;
@@ -37,10 +37,6 @@ final class StreamTranslation
     private int benchStart;
     private String refusal;
 
-    /**
-     * @param stream   to translate.
-     * @param recorder to tell what happens.
-     */
     StreamTranslation(final CommandStream stream, final StreamRecorder recorder)
     {
         this.stream = stream;
@@ -57,10 +53,10 @@ final class StreamTranslation
     }
 
     /**
-     * Run the stream; afterwards the commands are prepared, and machine and ledger show what came of it.
+     * Runs the stream, which completes the prepared commands and leaves the final state in the state machine and the
+     * ledger.
      *
-     * @return this.
-     * @throws BadInput if a record asks for what no order can be.
+     * @throws BadInput if a record describes an impossible order.
      */
     StreamTranslation run()
     {
@@ -83,7 +79,7 @@ final class StreamTranslation
         return this;
     }
 
-    /** Do a command; returns the other engine's result code. */
+    /** Applies one command and returns exchange-core's result code. */
     private int translate(final int command)
     {
         final long uid = stream.uid(command);
@@ -212,7 +208,7 @@ final class StreamTranslation
         }
         if (isGtc && isIdInUse && listener.remainderLots() > 0 && !sameId.isLive)
         {
-            // It traded with the very order that had its id, which is free by now.
+            // The order filled the resting order with the same id, so the id is now free and the remainder may rest.
             place(command, order, OrderType.LIMIT, TimeInForce.GTC, listener.remainderLots());
         }
         else if (listener.remainderLots() > 0)
@@ -264,7 +260,7 @@ final class StreamTranslation
         final long lots)
     {
         final long tickSize = market.tickSize(order.symbol);
-        // A sale for at least nothing is one for at least something, since a price is at least one step.
+        // A sell budget of 0 is equivalent to 1, because every price is at least one step.
         final long quoteQuantity =
             order.isBudget ? Math.max(1, stream.price(command) * stream.quoteScaleK(order.symbol)) : NULL_VALUE;
         listener.arriving(order);
@@ -290,7 +286,7 @@ final class StreamTranslation
         }
         requirePositive(command, "price", stream.price(command));
         listener.arriving(order);
-        // Where it is already there is nothing to do for ours; theirs loses its place, as by a replacement.
+        // A move to the same price is a no-op in Lockstep, but loses time priority in exchange-core, so use a replace.
         final int kind = stream.price(command) == order.price ? PreparedCommands.REPLACE : PreparedCommands.MOVE;
         apply(CommandLabel.MOVE, prepared.add(
             kind, accountByUid.get(order.uid), order.ourOrderId,
@@ -321,25 +317,24 @@ final class StreamTranslation
         prepared.apply(index, machine);
     }
 
-    /** Our account of their user; 0 for none. */
+    /** Returns the Lockstep account of an exchange-core user; 0 for none. */
     long accountId(final long uid)
     {
         return accountByUid.getOrDefault(uid, 0L);
     }
 
-    /** Our accounts by their users. */
+    /** Returns the Lockstep account ids by exchange-core user id. */
     Map<Long, Long> accountIds()
     {
         return accountByUid;
     }
 
-    /** Orders that rest now. */
     Stream<StreamOrder> restingOrders()
     {
         return ordersBySymbol.stream().flatMap((orders) -> orders.values().stream()).filter((order) -> order.isLive);
     }
 
-    /** Where and why our core refused what it should have done, whereupon the run ended; null if it did not. */
+    /** Returns the unexpected core result that stopped the run, with its record number, or null. */
     String refusal()
     {
         return refusal;
@@ -360,7 +355,7 @@ final class StreamTranslation
         return prepared;
     }
 
-    /** Number of the first prepared command of the timed part. */
+    /** Returns the index of the first timed prepared command. */
     int benchStart()
     {
         return benchStart;

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
 /**
- * Times our core over prepared commands. Loaded through {@link IsolatedCore}, so that its code is compiled for what is
- * timed alone, and not for the translation that came before. Not safe for use by several threads.
+ * Times Lockstep's core over prepared commands. {@link IsolatedCore} loads it, so that the JIT compiler optimises for
+ * the timed runs alone and not for the preceding translation. Single-threaded.
  */
 public final class TimedCore implements UnaryOperator<String>, Closeable
 {
@@ -15,12 +15,12 @@ public final class TimedCore implements UnaryOperator<String>, Closeable
     private final Timing timing;
 
     /**
-     * @param commands   as {@link PreparedCommands#toArray} gave them.
-     * @param benchStart number of the first command that is timed.
-     * @param streamFile that they are of.
-     * @param mode       name of the {@link CoreMode}.
-     * @param rules      name of the {@link InstrumentRules}.
-     * @throws IOException if the stream cannot be read.
+     * Takes only JDK types, because it is called across class loaders.
+     *
+     * @param commands from {@link PreparedCommands#toArray}.
+     * @param benchStart index of the first timed command.
+     * @param mode name of a {@link CoreMode}.
+     * @param rules name of an {@link InstrumentRules}.
      */
     public TimedCore(
         final long[] commands, final int benchStart, final Path streamFile, final String mode, final String rules)

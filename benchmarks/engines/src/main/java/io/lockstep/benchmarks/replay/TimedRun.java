@@ -1,60 +1,42 @@
 package io.lockstep.benchmarks.replay;
 
 /**
- * An engine and the commands of one stream. Used from one thread: {@link #prepare}, then the timed part from front to
- * back, any number of times.
+ * An engine with the commands of one stream. Call {@link #prepare}, then execute the timed commands in order; repeat as
+ * needed. Single-threaded.
  */
 public interface TimedRun extends AutoCloseable
 {
-    /** Small enough that the loop below is compiled as a method, not only on-stack in the midst of a timed run. */
+    /**
+     * Small enough that the batch loop is compiled as a normal method, not by on-stack replacement during a timed run.
+     */
     int BATCH_LENGTH = 1008;
 
-    /** Throw the old state away, build a fresh one, and execute what comes before the timed part. */
+    /** Builds a fresh state, and executes the commands before the timed part. */
     void prepare();
 
-    /**
-     * @param index of the command to execute, ascending.
-     */
     void execute(int index);
 
-    /**
-     * @return index of the first command of the timed part.
-     */
+    /** Returns the index of the first timed command. */
     int begin();
 
-    /**
-     * @return number of all commands.
-     */
+    /** Returns the total number of commands. */
     int end();
 
-    /**
-     * @param index of a command.
-     * @return what it is called.
-     */
     CommandLabel label(int index);
 
-    /**
-     * @return commands since {@link #prepare} that did not do what they should: none, if the run is to mean anything.
-     */
+    /** Returns the number of commands since {@link #prepare} that had no effect. A valid run has none. */
     default long notAppliedCount()
     {
         return 0;
     }
 
-    /**
-     * @return what tells a run that did the same from one that did not.
-     */
+    /** Returns a value that is equal for runs with the same outcome; 0 disables the check. */
     default long fingerprint()
     {
         return 0;
     }
 
-    /**
-     * Execute a range and wait until it is done.
-     *
-     * @param begin of it.
-     * @param end   of it.
-     */
+    /** Executes a range of commands, excluding {@code end}, and waits for their completion. */
     default void execute(final int begin, final int end)
     {
         for (int index = begin; index < end; index += BATCH_LENGTH)
@@ -63,10 +45,6 @@ public interface TimedRun extends AutoCloseable
         }
     }
 
-    /**
-     * @param begin of a batch.
-     * @param end   of it.
-     */
     default void executeBatch(final int begin, final int end)
     {
         for (int index = begin; index < end; index++)
@@ -78,6 +56,6 @@ public interface TimedRun extends AutoCloseable
     @Override
     default void close()
     {
-        // Most hold memory alone.
+        // Most engines have nothing to release.
     }
 }

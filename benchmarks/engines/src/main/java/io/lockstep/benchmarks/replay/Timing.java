@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Times an engine, each run over fresh state. Asked for {@value #RUN} or {@value #LATENCY}, it answers with
- * {@code name=value} words that have a blank between them. Not safe for use by several threads.
+ * Times an engine, each run over fresh state. The request is {@value #RUN} or {@value #LATENCY}, and the response is a
+ * line of space-separated {@code name=value} pairs. Single-threaded.
  */
 public final class Timing implements UnaryOperator<String>
 {
-    /** Time and memory of the whole timed part, per command. */
+    /** Requests the time and allocation per command over the whole timed part. */
     public static final String RUN = "run";
-    /** Service times by kind of command; the two readings of the clock are in each. */
+    /** Requests service times by kind of command. Each includes the overhead of two clock reads. */
     public static final String LATENCY = "latency";
 
-    /** The last fifth of a run, when its tables have grown to their size. */
+    /** Allocation is measured over the last fifth of a run, when the tables have stopped growing. */
     private static final int STEADY_SHARE = 5;
     private static final long HIGHEST_NS = 10_000_000_000L;
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -36,9 +36,6 @@ public final class Timing implements UnaryOperator<String>
     private final StringBuilder answer = new StringBuilder();
     private long fingerprint;
 
-    /**
-     * @param timed to time.
-     */
     public Timing(final TimedRun timed)
     {
         this.timed = timed;
@@ -67,10 +64,7 @@ public final class Timing implements UnaryOperator<String>
         return answer.toString().trim();
     }
 
-    /**
-     * @param answer of this.
-     * @return its values by name, in its order.
-     */
+    /** Parses a response into its values by name, in order. */
     public static Map<String, String> parse(final String answer)
     {
         final Map<String, String> values = new LinkedHashMap<>();

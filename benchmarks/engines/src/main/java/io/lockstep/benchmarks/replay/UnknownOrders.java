@@ -6,12 +6,12 @@ import io.lockstep.core.OrderReference;
 import io.lockstep.core.types.RejectCode;
 
 /**
- * Commands about an order that the other engine does not know, or knows no more: our core is asked too, and must not
- * find it either. They are not among the commands that are timed.
+ * Checks that Lockstep also rejects a cancel of an order that the other engine reports as unknown. These cancels are
+ * not among the timed commands.
  */
 final class UnknownOrders
 {
-    /** Higher than any id that the core gives in a replay. */
+    /** Higher than any order id that the core assigns in a replay. */
     private static final long NEVER_GIVEN = 1L << 52;
 
     private final ExchangeStateMachine machine;
@@ -23,10 +23,10 @@ final class UnknownOrders
     }
 
     /**
-     * @param accountId    whose order it was to be, or 0.
-     * @param ourOrderId   id that the order had with us while it was open; null if there was none.
-     * @param instrumentId instrument.
-     * @return whether the core does not cancel it.
+     * Tries to cancel the order, and returns true if nothing was cancelled.
+     *
+     * @param accountId 0 for an unknown user.
+     * @param ourOrderId the order's former Lockstep id, or null if it never had one.
      */
     boolean isUnknown(final long accountId, final Long ourOrderId, final int instrumentId)
     {

@@ -7,22 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 
 /**
- * Lets an engine be timed from another process, so that it can take turns with others. It says {@value #READY}, then it
- * answers each line of its input with one line, and ends with its input. Stateless.
+ * The request loop of an engine's child process, which lets the parent interleave runs of several engines. It prints
+ * {@value #READY}, answers each input line with one line, and returns at the end of its input. Stateless.
  */
 public final class Worker
 {
-    /** The first line of the answer to nothing. */
+    /** The line that signals the end of start-up. */
     public static final String READY = "ready";
 
     private Worker()
     {
     }
 
-    /**
-     * @param timing that answers.
-     * @throws IOException if the input cannot be read.
-     */
     public static void serve(final UnaryOperator<String> timing) throws IOException
     {
         final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -5,9 +5,7 @@ import exchange.core2.core.common.MatcherTradeEvent;
 import exchange.core2.core.common.cmd.OrderCommand;
 import io.lockstep.benchmarks.replay.StreamDigests;
 
-/**
- * What an executed command did, in the words of a stream's expected results. Stateless.
- */
+/** Feeds the result and events of an executed exchange-core command into the stream's digests. Stateless. */
 final class CommandEvents
 {
     private CommandEvents()
@@ -18,7 +16,7 @@ final class CommandEvents
     {
         digests.onResult(command.resultCode.getCode(), sequence, command.orderId, command.uid, command.price,
             command.size, command.reserveBidPrice);
-        // exchange-core hangs a reject in front of the trades that came before it.
+        // exchange-core puts a reject event before the trades that preceded it, so feed it last.
         MatcherTradeEvent rejected = null;
         for (MatcherTradeEvent event = command.matcherEvent; null != event; event = event.nextEvent)
         {

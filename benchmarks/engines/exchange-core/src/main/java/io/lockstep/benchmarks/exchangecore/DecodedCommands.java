@@ -9,8 +9,8 @@ import io.lockstep.benchmarks.replay.CommandLabel;
 import io.lockstep.benchmarks.replay.CommandStream;
 
 /**
- * Commands ready to run: read in order from one array into one command object, as the translator of exchange-core's own
- * ring does. Immutable, thus safe to share between threads.
+ * A stream's commands in a flat array, each decoded into a reused command object as exchange-core's ring buffer
+ * translator does. Immutable.
  */
 final class DecodedCommands
 {
@@ -66,10 +66,7 @@ final class DecodedCommands
         return CommandLabel.of((int)(word & 0xFF), (int)(word >>> 8 & 0xFF));
     }
 
-    /**
-     * @param index   of the command.
-     * @param command to fill, events and market data of its last use cut off as exchange-core's grouping stage does.
-     */
+    /** Fills in a command, and clears its previous events and market data as exchange-core's grouping stage does. */
     void read(final int index, final OrderCommand command)
     {
         final long[] source = words;

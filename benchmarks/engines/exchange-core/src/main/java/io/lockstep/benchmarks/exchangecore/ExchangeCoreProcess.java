@@ -25,10 +25,6 @@ public final class ExchangeCoreProcess
     {
     }
 
-    /**
-     * @param arguments see above.
-     * @throws IOException if a file cannot be read or written.
-     */
     public static void main(final String[] arguments) throws IOException
     {
         final Path path = Path.of(arguments[1]);

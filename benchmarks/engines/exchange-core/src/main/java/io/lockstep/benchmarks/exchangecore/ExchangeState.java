@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Books and balances of an exchange at rest. exchange-core keeps free amounts only: what orders lock is worked out from
- * the books by its own formula. Immutable.
+ * A snapshot of an idle exchange-core's books and balances. exchange-core stores only free amounts, so locked amounts
+ * are computed from the books by its own formula. Immutable.
  */
 final class ExchangeState
 {
@@ -90,10 +90,7 @@ final class ExchangeState
             digests.onBalance(uid, currency, amounts[FREE], amounts[LOCKED])));
     }
 
-    /**
-     * @param file to write as {@code uid,currency,free,locked}, without balances that are wholly zero.
-     * @throws IOException if it cannot be written.
-     */
+    /** Writes the non-zero balances as CSV: {@code uid,currency,free,locked}. */
     void writeBalances(final Path file) throws IOException
     {
         final List<String> rows = new ArrayList<>(List.of("uid,currency,free,locked"));

@@ -17,11 +17,11 @@ import io.lockstep.benchmarks.replay.CommandStream;
 import java.util.List;
 
 /**
- * exchange-core without its threads: one risk engine and one matching engine with Direct books, called in the order of
- * its pipeline (hold, match, release) by the thread that owns this object.
+ * exchange-core without its threads: one risk engine and one matching engine with Direct books, called in pipeline
+ * order (hold, match, release) by the owning thread.
  * <p>
- * Margin trading is switched off, which spares the risk engine a look at open positions. Event chains are new objects:
- * 0.5.3 is built with its event pool switched off ({@code ExchangeCore.EVENTS_POOLING}), in its pipeline too.
+ * Margin trading is off, which spares the risk engine a check of open positions. Events are allocated: 0.5.3 is built
+ * with its event pool off ({@code ExchangeCore.EVENTS_POOLING}), in its pipeline too.
  */
 final class InlineExchange
 {
@@ -75,10 +75,7 @@ final class InlineExchange
                 .build());
     }
 
-    /**
-     * @param sequence of the command.
-     * @param command  with {@code resultCode} NEW and no events; holds its result and events afterwards.
-     */
+    /** Executes a command with result code NEW and no events. Afterwards the command holds its result and events. */
     void execute(final long sequence, final OrderCommand command)
     {
         riskEngine.preProcessCommand(sequence, command);

@@ -7,9 +7,7 @@ import io.lockstep.benchmarks.replay.TimedRun;
 
 import java.util.List;
 
-/**
- * Hold, match and release on the calling thread.
- */
+/** A timed run of {@link InlineExchange} on the calling thread. */
 final class InlineRun implements TimedRun
 {
     private final OrderCommand command = new OrderCommand();
@@ -60,7 +58,7 @@ final class InlineRun implements TimedRun
         return commands.label(index);
     }
 
-    /** The last command with its result and events. */
+    /** Returns the last executed command, with its result and events. */
     OrderCommand command()
     {
         return command;

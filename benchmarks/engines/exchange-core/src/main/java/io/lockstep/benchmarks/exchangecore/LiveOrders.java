@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * The resting orders of one symbol as its generator knows them, so that it never asks for one that is gone. Picks by
- * index into a list, never by hash order, so that the same arguments give the same stream. Not safe for use by several
- * threads.
+ * The generator's view of one symbol's resting orders, so that it never targets a closed one. It picks by list index,
+ * never by hash order, so that streams are deterministic. Single-threaded.
  */
 final class LiveOrders
 {
@@ -55,10 +54,7 @@ final class LiveOrders
         byId.put(order.orderId, order);
     }
 
-    /**
-     * @param orderId of a resting order.
-     * @param lots    to take off; with the last lot the order goes.
-     */
+    /** Reduces a resting order, and removes it when no lots remain. */
     void take(final long orderId, final long lots)
     {
         final LiveOrder order = byId.get(orderId);

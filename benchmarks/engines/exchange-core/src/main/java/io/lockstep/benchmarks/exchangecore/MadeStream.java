@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A stream in the making. Each command is written and executed at once, so that its generator knows what still rests,
- * and the digests are exchange-core's own. Every command must succeed. Not safe for use by several threads.
+ * Writes a generated stream. Each command is also executed at once, so the generator knows which orders still rest, and
+ * the expected digests come from exchange-core itself. Every command must succeed. Single-threaded.
  */
 final class MadeStream implements AutoCloseable
 {
@@ -63,11 +63,10 @@ final class MadeStream implements AutoCloseable
     }
 
     /**
-     * Make a stream. The same arguments give the same bytes.
+     * Generates a stream. The same arguments give the same bytes.
      *
-     * @param folder    for {@code commands.bin} and {@code expected.txt}; made if missing.
+     * @param folder receives {@code commands.bin} and {@code expected.txt}; created if missing.
      * @param arguments {@code NAME=VALUE}, see {@link WorkloadShape}.
-     * @throws IOException if a file cannot be written.
      */
     static void make(final Path folder, final List<String> arguments) throws IOException
     {
@@ -86,7 +85,7 @@ final class MadeStream implements AutoCloseable
             StandardCharsets.UTF_8);
     }
 
-    /** Begin a command; returns it with its optional fields empty. */
+    /** Starts a command, and returns it with its optional fields cleared. */
     OrderCommand begin(final OrderCommandType type, final int symbolOrCurrency, final long uid, final long id)
     {
         command.command = type;
@@ -118,7 +117,7 @@ final class MadeStream implements AutoCloseable
         }
     }
 
-    /** Write and execute the command that was begun; afterwards it holds its events. */
+    /** Writes and executes the current command, which then holds its events. */
     void execute(final int phase, final int symbolIndex) throws IOException
     {
         reserve();

@@ -40,14 +40,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * exchange-core as it ships: its Disruptor pipeline with one risk and one matching engine, its settings for throughput,
- * waits that yield, threads not pinned. The calling thread submits prepared API objects, as its own throughput test
- * does; a range ends when the result of its last command has come out, which with a journal is after the command is on
+ * exchange-core as released: its Disruptor pipeline with one risk and one matching engine, its throughput settings, a
+ * yielding wait strategy and unpinned threads. The calling thread submits prepared API objects, as exchange-core's own
+ * throughput test does. A range ends with the result of its last command, which with a journal follows the write to
  * disk.
  */
 final class PipelineRun implements TimedRun
 {
-    /** Without a result for so long, it has stopped for good. */
+    /** The pipeline counts as hung after this long without a result. */
     private static final long DEADLINE_S = 20;
     private static final int RING_LENGTH = 64 * 1024;
     private static final int BATCH_LENGTH = 1024;
@@ -66,11 +66,7 @@ final class PipelineRun implements TimedRun
     private volatile StreamDigests digests;
     private volatile long resultCount;
 
-    /**
-     * @param symbols    to trade.
-     * @param commands   to submit.
-     * @param hasJournal whether each command is written to disk before its result comes out.
-     */
+    /** {@code hasJournal} selects whether each command is written to disk before its result is published. */
     PipelineRun(
         final List<CoreSymbolSpecification> symbols, final DecodedCommands commands, final boolean hasJournal)
     {
@@ -148,9 +144,7 @@ final class PipelineRun implements TimedRun
             .build());
     }
 
-    /**
-     * Wait until both engines have done all that was submitted, releases too: results come out before those.
-     */
+    /** Waits until both engines have processed everything submitted, including risk releases, which lag the results. */
     private void persist()
     {
         final CommandResultCode code =
@@ -175,9 +169,9 @@ final class PipelineRun implements TimedRun
     }
 
     /**
-     * The processor that releases risk does nothing in {@code run} but note where it begins; the thread that reserves
-     * risk calls it afterwards. If both happen at once, it begins one command too far, and that thread waits for ever.
-     * So it runs here, before anything can be submitted.
+     * Works around a start-up race in exchange-core. The risk release processor's {@code run} only records its start
+     * sequence; the risk hold thread drives it afterwards. If both run at once, it starts one command too late and that
+     * thread hangs. So it runs here, before anything can be submitted.
      */
     private static Thread newThread(final Runnable processor)
     {
@@ -187,7 +181,7 @@ final class PipelineRun implements TimedRun
             processor.run();
         }
         final Thread thread = isCalledByAnother ? new Thread() : new Thread(processor);
-        // One that has stopped must not keep the process.
+        // A hung pipeline must not keep the process alive.
         thread.setDaemon(true);
         return thread;
     }
@@ -207,7 +201,7 @@ final class PipelineRun implements TimedRun
         resultCount = index + 1;
     }
 
-    /** Whether a stream can contain it; the pipeline is steered with others. */
+    /** Whether a stream can contain this command type. Other types control the pipeline. */
     private static boolean isOfStream(final OrderCommandType type)
     {
         return switch (type)
@@ -230,7 +224,7 @@ final class PipelineRun implements TimedRun
     {
         for (int index = begin; index < end; index += BATCH_LENGTH)
         {
-            // Submitting to a full ring would wait without a limit.
+            // Submitting to a full ring buffer would block without a timeout.
             awaitResults(index - RING_LENGTH / 2);
             final int batchEnd = Math.min(end, index + BATCH_LENGTH);
             for (int i = index; i < batchEnd; i++)
@@ -247,7 +241,7 @@ final class PipelineRun implements TimedRun
         long lastProgressNs = System.nanoTime();
         while (lastCount < count)
         {
-            // The pipeline needs the cores more than this wait needs precision.
+            // Park instead of spinning, to leave the processor cores to the pipeline.
             LockSupport.parkNanos(IDLE_PARK_NS);
             if (resultCount != lastCount)
             {
@@ -286,7 +280,7 @@ final class PipelineRun implements TimedRun
         return commands.label(index);
     }
 
-    /** Execute the whole stream over fresh state, untimed. */
+    /** Executes the whole stream over fresh state, untimed, and feeds the digests. */
     void digest(final StreamDigests digests)
     {
         start(digests);
@@ -295,7 +289,7 @@ final class PipelineRun implements TimedRun
         symbolLoader.state().feed(digests);
     }
 
-    /** Bytes that the journal has written. */
+    /** Returns the size of the journal in bytes. */
     long journalLength() throws IOException
     {
         if (null == folder)

@@ -15,11 +15,11 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Gives the engines of a running pipeline their symbols. The documented way, a binary command, goes through a
- * serialization library that fails on today's JDKs; but a request to persist hands each engine, on its own thread, to
- * whoever stores it. No snapshot is stored; the journal, if there is one, is exchange-core's own.
+ * Adds symbols to the engines of a running pipeline. The documented way, a binary command, needs a serialisation
+ * library that fails on current JDKs. A persist request instead passes each engine, on its own thread, to the
+ * serialisation processor, which is this class. No snapshot is stored; journalling is delegated to exchange-core.
  * <p>
- * Each engine's thread calls {@link #storeData}; {@link #state} is for a thread that has seen the result of that.
+ * Each engine's thread calls {@link #storeData}. Call {@link #state} only after seeing that request's result.
  */
 final class SymbolLoader extends DummySerializationProcessor
 {
@@ -28,10 +28,7 @@ final class SymbolLoader extends DummySerializationProcessor
     private volatile RiskEngine riskEngine;
     private volatile MatchingEngineRouter matchingEngine;
 
-    /**
-     * @param symbols to add.
-     * @param journal to write commands to, or null.
-     */
+    /** The journal may be null. */
     SymbolLoader(final List<CoreSymbolSpecification> symbols, final DiskSerializationProcessor journal)
     {
         this.symbols = symbols;

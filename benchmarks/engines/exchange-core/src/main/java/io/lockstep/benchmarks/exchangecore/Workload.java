@@ -10,18 +10,16 @@ import exchange.core2.core.common.cmd.OrderCommandType;
 import java.io.IOException;
 import java.util.Random;
 
-/**
- * Makes up the commands of a stream. Not safe for use by several threads.
- */
+/** Generates the commands of a stream from a fixed seed. Single-threaded. */
 final class Workload
 {
     private static final long SEED = 1;
     private static final long FUNDS = 1_000_000_000_000_000L;
     private static final long LOWEST_PRICE = 10_000;
     private static final int HIGHEST_LOTS = 100;
-    /** The middle of a book takes one step in so many of its commands. */
+    /** On average a book's mid price moves one step per this many commands. */
     private static final int COMMANDS_PER_DRIFT = 100;
-    /** One in so many limit orders and moves goes through the middle. */
+    /** On average one in this many limit orders and moves crosses the mid price. */
     private static final int COMMANDS_PER_CROSS = 100;
 
     private final Random random = new Random(SEED);
@@ -67,7 +65,7 @@ final class Workload
         }
     }
 
-    /** Many makers, evenly over the spread, each of another user than the one before; and one order that takes them. */
+    /** Generates many makers of rotating users, spread evenly over the prices, and one taker that fills them all. */
     private void sweep() throws IOException
     {
         for (int maker = 0; maker < shape.depth(); maker++)
@@ -101,7 +99,7 @@ final class Workload
         int draw = random.nextInt(WorkloadShape.WHOLE);
         if (live < target - slack && draw >= mix.gtc + mix.ioc + mix.fok || live < 2)
         {
-            // Too thin: what would change a resting order adds one.
+            // The book is too thin, so place an order instead of modifying one.
             placeGtc(symbol, MadeStream.BENCH);
         }
         else if ((draw -= mix.gtc) < 0)
@@ -146,7 +144,7 @@ final class Workload
         final OrderCommand order = beginPlace(symbol, OrderType.GTC, isBid);
         order.price = MadeStream.FILL == phase ? restingPrice(symbol, isBid) : price(symbol, isBid);
         order.reserveBidPrice = isBid ? order.price + 2L * shape.spread() : 0;
-        // Into the list first: what it trades at once is then taken off it as off any other.
+        // Track the order before executing it, so that its immediate fills are deducted like any others.
         liveOrders[symbol].add(new LiveOrders.LiveOrder(
             order.orderId, order.uid, isBid, order.reserveBidPrice, order.size));
         execute(order, phase, symbol);
@@ -190,7 +188,7 @@ final class Workload
         return middles[symbol] + (isBid ? -distance : distance);
     }
 
-    /** Less than the bound, small numbers more often than large ones. */
+    /** Returns a random number below the bound, skewed towards small values. */
     private int smallBelow(final int bound)
     {
         return (int)((long)random.nextInt(bound) * random.nextInt(bound) / bound);

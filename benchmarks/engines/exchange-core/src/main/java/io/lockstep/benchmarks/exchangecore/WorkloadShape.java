@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * What a made stream looks like.
+ * The parameters of a generated stream.
  *
- * @param symbols  number of pairs.
- * @param depth    resting orders over all pairs, reached by the fill and held from there on.
- * @param commands of the timed part.
- * @param spread   how far from the middle orders rest, ticks.
- * @param mix      of the timed part.
+ * @param symbols number of currency pairs.
+ * @param depth resting orders over all pairs, built up by the fill phase and then maintained.
+ * @param commands number of timed commands.
+ * @param spread maximum distance of orders from the mid price, in ticks.
+ * @param mix command mix of the timed part.
  */
 record WorkloadShape(int symbols, int depth, int commands, int spread, Mix mix)
 {
@@ -28,14 +28,14 @@ record WorkloadShape(int symbols, int depth, int commands, int spread, Mix mix)
     private static final int FIRST_QUOTE_CURRENCY = 1;
     private static final int FIRST_BASE_CURRENCY = 1000;
 
-    /** Shares of the kinds of command in thousandths; what is left are moves. */
+    /** Shares of each kind of command in thousandths. The remainder are moves. */
     enum Mix
     {
         /** 71 % moves, as in exchange-core's own streams. */
         MOVE_HEAVY(125, 18, 1, 73, 73),
         /** 40 % IOC orders that all trade. */
         TRADE_HEAVY(450, 400, 10, 50, 40),
-        /** One order that takes all that rest. */
+        /** One order that fills all resting orders. */
         SWEEP(0, 0, 0, 0, 0);
 
         final int gtc;
@@ -54,10 +54,7 @@ record WorkloadShape(int symbols, int depth, int commands, int spread, Mix mix)
         }
     }
 
-    /**
-     * @param arguments {@code NAME=VALUE} of the components above; what is missing is as in {@code single-1m}.
-     * @return the shape.
-     */
+    /** Parses {@code NAME=VALUE} arguments named after the record's components. Defaults resemble {@code single-1m}. */
     static WorkloadShape parse(final List<String> arguments)
     {
         final Map<String, String> values = new HashMap<>(
@@ -76,7 +73,7 @@ record WorkloadShape(int symbols, int depth, int commands, int spread, Mix mix)
             Mix.valueOf(values.get("mix").toUpperCase(Locale.ROOT)));
     }
 
-    /** Each pair has currencies of its own, and yet users need few. */
+    /** Pairs share base and quote currencies in distinct combinations, so each user needs few balances. */
     List<CoreSymbolSpecification> symbolSpecifications()
     {
         final int quotes = Math.min(QUOTES, symbols);

@@ -1,4 +1,2 @@
-/**
- * Runs exchange-core, the engine that ours is compared with, and makes streams of commands with it.
- */
+/** Runs exchange-core, the engine that Lockstep is benchmarked against, and generates command streams with it. */
 package io.lockstep.benchmarks.exchangecore;
