@@ -34,6 +34,8 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
+        <!-- A tag is written only where it adds a fact. -->
+        <configuration><doclint>all,-missing</doclint></configuration>
         <executions><execution><phase>verify</phase><goals><goal>jar</goal></goals></execution></executions>
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Prints every trade since the exchange began, then each new one, until it is stopped. Started again, it goes on where
- * it was.
+ * Prints every trade since the exchange began, then follows new ones until it is stopped. After a restart it resumes
+ * from its checkpoint.
  */
 public final class FollowTrades
 {
@@ -24,12 +24,7 @@ public final class FollowTrades
     {
     }
 
-    /**
-     * Runs the program.
-     *
-     * @param args archive endpoints of the nodes, the file with a key of role BRIDGE, and the file to resume from.
-     * @throws IOException when that file cannot be read or written.
-     */
+    /** Arguments: the nodes' archive endpoints, a key file of the role BRIDGE, and the checkpoint file. */
     public static void main(final String[] args) throws IOException
     {
         final Path checkpointFile = Path.of(args[2]);

@@ -19,11 +19,7 @@ public final class PlaceOrder implements ExchangeListener
 {
     private boolean isDone;
 
-    /**
-     * Runs the program.
-     *
-     * @param args ingress endpoints of the nodes, and the file with the key of account 1001.
-     */
+    /** Arguments: the nodes' ingress endpoints, and the key file of account 1001. */
     public static void main(final String[] args)
     {
         final PlaceOrder listener = new PlaceOrder();

@@ -35,7 +35,10 @@ import org.knowm.xchange.service.trade.params.TradeHistoryParamInstrument;
 import org.knowm.xchange.service.trade.params.TradeHistoryParams;
 import org.knowm.xchange.service.trade.params.orders.DefaultQueryOrderParamInstrument;
 
-/** Calls XChange and its streams with their defaults, counts the calls, and says what is wrong with those that fail. */
+/**
+ * Checks the gateway's compatibility with the XChange library: makes REST and streaming calls with XChange's defaults,
+ * counts them, and reports each failure.
+ */
 public final class XChangeCalls
 {
     private static final Instrument BTC = CurrencyPair.BTC_USDT;
@@ -48,7 +51,7 @@ public final class XChangeCalls
     private int made;
     private int failed;
 
-    /** Where the streams are. */
+    /** XChange's Binance adapter, with its WebSocket URIs pointed at the gateway. */
     public static final class Lockstep extends BinanceStreamingExchange
     {
         @Override
@@ -70,7 +73,7 @@ public final class XChangeCalls
         specification.setSslUri("http://" + gateway);
         specification.setApiKey(key[0]);
         specification.setSecretKey(key[1]);
-        // Orders over WebSocket need it, and a key of that kind.
+        // XChange places orders over WebSocket only with this setting and an Ed25519 key.
         specification.setExchangeSpecificParametersItem("ed25519", true);
         exchange = (Lockstep)call(
             "createExchange", () -> StreamingExchangeFactory.INSTANCE.createExchange(specification));
@@ -131,7 +134,7 @@ public final class XChangeCalls
         return new LimitOrder(OrderType.BID, AMOUNT, BTC, null, null, price);
     }
 
-    /** Returns a price that nobody sells at. */
+    /** Reads market data, and returns a bid price too low to trade. */
     private BigDecimal readMarket()
     {
         final MarketDataService market = exchange.getMarketDataService();

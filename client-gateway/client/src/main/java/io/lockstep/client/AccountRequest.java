@@ -3,12 +3,12 @@ package io.lockstep.client;
 import io.lockstep.sbe.common.AccountStatus;
 
 /**
- * What is to change of an account: mutable, to be filled, sent by {@link ExchangeClient#updateAccount(AccountRequest)}
- * and used again. Not thread-safe. Nothing is kept of it after the call.
+ * The changes for {@link ExchangeClient#updateAccount(AccountRequest)}. A request is mutable, and is not retained after
+ * the call, so it can be reused. Setters return {@code this}. Not thread-safe.
  */
 public final class AccountRequest
 {
-    /** A fee group that is not given. */
+    /** Fee group value that leaves the account's fee group unchanged. */
     public static final int UNCHANGED = -1;
 
     long accountId;
@@ -16,17 +16,13 @@ public final class AccountRequest
     AccountStatus accountStatus;
     boolean isCancellingOrders;
 
-    /** An empty request; see {@link #reset()}. */
+    /** Creates an empty request; see {@link #reset()}. */
     public AccountRequest()
     {
         reset();
     }
 
-    /**
-     * Forget everything: nothing changes.
-     *
-     * @return this.
-     */
+    /** Clears all fields, so that the request changes nothing. */
     public AccountRequest reset()
     {
         accountId = 0;
@@ -36,48 +32,28 @@ public final class AccountRequest
         return this;
     }
 
-    /**
-     * Which account: 1 to 2^53 - 1.
-     *
-     * @param accountId to set.
-     * @return this.
-     */
+    /** Sets the account: 1 to 2^53 - 1. */
     public AccountRequest accountId(final long accountId)
     {
         this.accountId = accountId;
         return this;
     }
 
-    /**
-     * Fee group from now on: from 0, or {@link #UNCHANGED}.
-     *
-     * @param feeGroupId to set.
-     * @return this.
-     */
+    /** Sets the new fee group: 0 or greater, or {@link #UNCHANGED}. */
     public AccountRequest feeGroupId(final int feeGroupId)
     {
         this.feeGroupId = feeGroupId;
         return this;
     }
 
-    /**
-     * Status from now on, or null for the one it has.
-     *
-     * @param accountStatus to set.
-     * @return this.
-     */
+    /** Sets the new status; null leaves it unchanged. */
     public AccountRequest accountStatus(final AccountStatus accountStatus)
     {
         this.accountStatus = accountStatus;
         return this;
     }
 
-    /**
-     * The kill switch: cancel all of the account's open orders as well.
-     *
-     * @param isCancellingOrders to set.
-     * @return this.
-     */
+    /** The kill switch: if true, all of the account's open orders are also cancelled. */
     public AccountRequest cancelOrders(final boolean isCancellingOrders)
     {
         this.isCancellingOrders = isCancellingOrders;

@@ -19,9 +19,9 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 
 /**
- * Checks the arguments of commands of administration and encodes them into the conversation's next slot. Every field
- * of the block is written, so a slot can be used again. Each method returns the encoded length, message header
- * included. Single-threaded, allocation free.
+ * Validates and encodes administrative commands into the next slot of the {@link Conversation}. Every field is written,
+ * so slots can be reused. Each method returns the encoded length, including the message header. Allocation-free, not
+ * thread-safe.
  */
 final class AdminEncoder
 {

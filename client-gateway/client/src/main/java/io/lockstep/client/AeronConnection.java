@@ -12,12 +12,14 @@ import org.agrona.IoUtil;
 import java.io.File;
 
 /**
- * An Aeron client to use: somebody else's, an own one at a running media driver, or an own one with a media driver in
- * this process. Only what is own is closed. Opened and closed by one thread.
+ * Provides the Aeron client: a shared one, its own on an external media driver, or its own on an embedded driver. It
+ * closes only the resources that it created. One thread opens and closes it.
  */
 final class AeronConnection implements AutoCloseable
 {
-    /** Fewer messages than fill a quarter of a receiver window, at which the driver sends a status message. */
+    /**
+     * Fewer messages than fill a quarter of a receiver window, the point at which the driver sends a status message.
+     */
     private static final int MESSAGES_PER_WAKEUP = 32;
 
     private final Aeron sharedAeron;
@@ -43,8 +45,8 @@ final class AeronConnection implements AutoCloseable
     }
 
     /**
-     * The client, opened when it is not. A process that was stopped for longer than the driver's timeout finds its own
-     * client closed by Aeron; this opens a new one.
+     * Returns the client, and connects if needed. Aeron closes a client whose process was paused for longer than the
+     * driver timeout; that client is replaced here.
      */
     Aeron aeron()
     {
@@ -64,19 +66,19 @@ final class AeronConnection implements AutoCloseable
         return aeron;
     }
 
-    /** Is there no usable client at the moment? */
+    /** Whether there is currently no usable client. */
     boolean isClosed()
     {
         return null != sharedAeron ? sharedAeron.isClosed() : null == aeron || aeron.isClosed();
     }
 
-    /** A driver in this process sleeps until it is told of an offer. */
+    /** Wakes an embedded driver, which otherwise sleeps through an offer. */
     void onOffered()
     {
         wakeups.wakeDriver();
     }
 
-    /** The sender stalls unless the driver sees that the receiver window has moved. */
+    /** Wakes the driver periodically: the sender stalls unless the driver advances the receiver window. */
     void onReceived(final int messageCount)
     {
         messagesSinceWakeup += messageCount;
@@ -87,7 +89,7 @@ final class AeronConnection implements AutoCloseable
         }
     }
 
-    /** Aeron offers the messages of a handshake itself, so the driver has to poll for them. */
+    /** Makes the driver poll, since Aeron offers handshake messages internally, without a wake-up. */
     void onHandshake()
     {
         wakeups.startPolling();
@@ -124,8 +126,9 @@ final class AeronConnection implements AutoCloseable
     }
 
     /**
-     * The folder takes tens of megabytes of shared memory. A program that ends by a signal does not close its client,
-     * so the folder is removed then, too. Only the files go: whoever still sends at that moment can go on.
+     * Deletes the driver's directory in a shutdown hook. It takes tens of megabytes of shared memory, and a process
+     * ended by a signal does not close its client. Existing mappings stay valid, so threads that are still sending are
+     * unaffected.
      */
     private void removeAtExit(final File folder)
     {
@@ -136,7 +139,7 @@ final class AeronConnection implements AutoCloseable
         }
         catch (final IllegalStateException ex)
         {
-            folderRemoval = null; // the process is ending already
+            folderRemoval = null; // The JVM is already shutting down.
         }
     }
 
@@ -151,12 +154,11 @@ final class AeronConnection implements AutoCloseable
         }
         catch (final IllegalStateException ex)
         {
-            // The process is ending, and the folder with it.
+            // The JVM is shutting down, so the hook deletes the directory.
         }
         folderRemoval = null;
     }
 
-    /** {@inheritDoc} */
     public void close()
     {
         wakeups.startPolling();

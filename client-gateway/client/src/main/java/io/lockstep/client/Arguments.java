@@ -1,8 +1,8 @@
 package io.lockstep.client;
 
 /**
- * What the protocol can carry. A violation names the field and the rule; a message is built only then, so a valid
- * argument costs no allocation. Business rules are not here: those are the exchange's, and have reject codes.
+ * Validates arguments against the limits of the wire protocol. An error names the field and the rule, and a valid
+ * argument allocates nothing. Business rules are not checked here: the exchange enforces them with reject codes.
  */
 final class Arguments
 {

@@ -6,12 +6,10 @@ import org.agrona.MutableDirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 
-/**
- * Who asks for the commands that are sent just now, and why. It stands before a command. Single-threaded.
- */
+/** Encodes the audit envelope that precedes a command: who requested it, and why. Not thread-safe. */
 final class Attribution
 {
-    /** Bytes before the command. */
+    /** The envelope's length in bytes. */
     static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + AttributedCommandEncoder.BLOCK_LENGTH;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -43,7 +41,7 @@ final class Attribution
         requestedBy = null;
     }
 
-    /** Bytes before the next command: none when nobody is said to ask for it. */
+    /** The length of the next command's envelope; 0 if the command is not attributed. */
     int length()
     {
         return null == requestedBy ? 0 : LENGTH;

@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Decides whether a frame is the next event: sequence, position, chain hash. Looks at the bytes where they are: no copy
- * and no allocation unless something is wrong. Single-threaded.
+ * Verifies that a frame is the next event of the stream, by its sequence, position and chain hash. It reads in place,
+ * and allocates only on failure. Not thread-safe.
  */
 final class ChainVerifier
 {
@@ -41,14 +41,10 @@ final class ChainVerifier
     }
 
     /**
-     * Is it the next event?
+     * Returns null if the frame's payload is the next event, else a description of the mismatch.
      *
-     * @param buffer      that holds the frame's payload.
-     * @param offset      of the payload.
-     * @param length      of the payload, bytes.
-     * @param endPosition of the stream after the frame.
-     * @param flags       of the frame.
-     * @return null when it is, else what is wrong with it.
+     * @param endPosition the stream position after the frame.
+     * @param flags the Aeron frame flags.
      */
     String verify(
         final DirectBuffer buffer, final int offset, final int length, final long endPosition, final byte flags)
@@ -105,7 +101,7 @@ final class ChainVerifier
         return null;
     }
 
-    /** Take the event that was verified last as delivered. */
+    /** Advances past the last verified event, once it has been delivered. */
     void accept()
     {
         if (0 == eventSeq)
@@ -137,13 +133,13 @@ final class ChainVerifier
         return chainId;
     }
 
-    /** End position of the event that was verified last. */
+    /** The end position of the last verified event. */
     long nextPosition()
     {
         return nextPosition;
     }
 
-    /** Chain hash of the event that was verified last. */
+    /** The chain hash of the last verified event. */
     long nextChainHash()
     {
         return nextChainHash;

@@ -1,24 +1,24 @@
 package io.lockstep.client;
 
 /**
- * The last event that a consumer of the event stream holds. It is good on every node, because all nodes record the same
- * bytes at the same positions. Immutable.
+ * Identifies the last event that a consumer of the event stream has processed. It is valid on every node, because all
+ * nodes record the same bytes at the same positions.
  *
- * @param eventSeq  of that event; 0 before the first.
- * @param position  of the stream after that event, bytes.
- * @param chainHash of that event, unsigned.
+ * @param eventSeq the event's sequence; 0 before the first event.
+ * @param position the stream position after the event, in bytes.
+ * @param chainHash the event's chain hash, unsigned.
  */
 public record Checkpoint(long eventSeq, long position, long chainHash)
 {
-    /** Before the first event. The hash to start from is learnt from the chain id in GenesisRecorded. */
+    /** The checkpoint before the first event. The hash chain starts from the chain id in GenesisRecorded. */
     public static final Checkpoint START = new Checkpoint(0, 0, 0);
 
     /**
-     * Checks what a checkpoint cannot be.
+     * Validates the checkpoint.
      *
-     * @param eventSeq  0 or more.
-     * @param position  0, or a multiple of 32 after an event.
-     * @param chainHash any.
+     * @param eventSeq 0 or greater.
+     * @param position 0 before the first event, otherwise a multiple of 32.
+     * @param chainHash any value.
      */
     public Checkpoint
     {
@@ -36,11 +36,7 @@ public record Checkpoint(long eventSeq, long position, long chainHash)
         }
     }
 
-    /**
-     * Is it before the first event?
-     *
-     * @return true when no event is held.
-     */
+    /** Returns true for the checkpoint before the first event. */
     public boolean isStart()
     {
         return 0 == eventSeq;

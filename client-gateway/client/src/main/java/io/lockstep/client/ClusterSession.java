@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A session with the cluster over Aeron: connects without blocking, keeps itself alive, follows the leader, and opens a
- * new session when the old one is lost. Single-threaded, driven by {@link #poll(long)}.
+ * An Aeron Cluster session. It connects without blocking, sends keep-alives, follows the leader, and reconnects with
+ * backoff when the session is lost. Not thread-safe; driven by {@link #poll(long)}.
  */
 final class ClusterSession implements ClusterTransport, EgressListener
 {
@@ -44,7 +44,6 @@ final class ClusterSession implements ClusterTransport, EgressListener
         this.retryAtNs = context.nanoClock().nanoTime();
     }
 
-    /** {@inheritDoc} */
     public int poll(final long nowNs)
     {
         if (isClosed)
@@ -62,7 +61,6 @@ final class ClusterSession implements ClusterTransport, EgressListener
         return nowNs - retryAtNs >= 0 ? beginConnect(nowNs) : 0;
     }
 
-    /** {@inheritDoc} */
     public long offer(final DirectBuffer buffer, final int offset, final int length)
     {
         if (null == cluster)
@@ -86,19 +84,17 @@ final class ClusterSession implements ClusterTransport, EgressListener
             ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
     }
 
-    /** {@inheritDoc} */
     public boolean isConnected()
     {
         return null != cluster && cluster.ingressPublication().isConnected();
     }
 
-    /** Why the last attempt failed; null when there is none. */
+    /** The cause of the last failure; null if there was none since the last successful connect. */
     Exception lastFailure()
     {
         return lastFailure;
     }
 
-    /** {@inheritDoc} */
     public void close()
     {
         isClosed = true;
@@ -107,7 +103,6 @@ final class ClusterSession implements ClusterTransport, EgressListener
         cluster = null;
     }
 
-    /** {@inheritDoc} */
     public void onMessage(
         final long clusterSessionId,
         final long timestamp,
@@ -119,11 +114,10 @@ final class ClusterSession implements ClusterTransport, EgressListener
         receiver.onMessage(buffer, offset, length);
     }
 
-    /** {@inheritDoc} */
     public void onNewLeader(
         final long clusterSessionId, final long leadershipTermId, final int leaderMemberId, final String endpoints)
     {
-        // The client counts the new leader as reached only when something was sent to it.
+        // AeronCluster treats the new leader as connected only after a successful send, so send a keep-alive now.
         keepAliveAtNs = context.nanoClock().nanoTime();
         receiver.onConnected(leaderMemberId);
     }

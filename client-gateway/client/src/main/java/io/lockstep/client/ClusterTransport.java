@@ -3,62 +3,39 @@ package io.lockstep.client;
 import org.agrona.DirectBuffer;
 
 /**
- * What carries commands to the leader and answers back. It connects by itself while it is polled. Single-threaded; the
- * seam at which tests put something else than a cluster.
+ * Carries commands to the cluster's leader and responses back, and connects while it is polled. Tests substitute a
+ * fake. Not thread-safe.
  */
 interface ClusterTransport extends AutoCloseable
 {
-    /** Result of an offer that went out. */
+    /** The result of a successful offer. */
     long OFFERED = 1;
 
-    /** Where a transport delivers; called inside {@link #poll(long)}. */
+    /** The transport's callbacks, invoked from {@link #poll(long)}. */
     interface Receiver
     {
-        /**
-         * A message from the leader.
-         *
-         * @param buffer that holds it, during the call only.
-         * @param offset of its SBE header.
-         * @param length of it, bytes.
-         */
+        /** Delivers an SBE message from the leader. The buffer is valid only during the call. */
         void onMessage(DirectBuffer buffer, int offset, int length);
 
-        /**
-         * A new session, or the same one at a new leader. What was sent before may be lost.
-         *
-         * @param leaderMemberId of the leader.
-         */
+        /** A session was opened, or moved to a new leader. Commands sent earlier may have been lost. */
         void onConnected(int leaderMemberId);
 
-        /** The session is gone. */
+        /** The session was lost. */
         void onDisconnected();
     }
 
-    /**
-     * Advance the connection and deliver what was received.
-     *
-     * @param nowNs monotonic time.
-     * @return amount of work done.
-     */
+    /** Advances the connection and delivers received messages. Returns the work count. */
     int poll(long nowNs);
 
     /**
-     * Send one message; never blocks.
+     * Offers one SBE message without blocking.
      *
-     * @param buffer that holds it.
-     * @param offset of its SBE header.
-     * @param length of it, bytes.
      * @return {@link #OFFERED}, {@link ExchangeClient#BACK_PRESSURED} or {@link ExchangeClient#NOT_CONNECTED}.
      */
     long offer(DirectBuffer buffer, int offset, int length);
 
-    /**
-     * Can messages be sent?
-     *
-     * @return true when there is a session and its leader is connected.
-     */
+    /** Whether there is a session with a connected leader. */
     boolean isConnected();
 
-    /** Close the session and release everything. */
     void close();
 }

@@ -9,10 +9,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.file.Path;
 
 /**
- * What every connection with the exchange is configured by: who connects, and over which Aeron client. Mutable, used
- * once.
+ * The configuration common to all connections to the exchange: the credentials and the Aeron client. A context is
+ * mutable, and serves one connection.
  *
- * @param <T> the context of the connection at hand, for a fluent API.
+ * @param <T> the concrete context type, for a fluent API.
  */
 public abstract class ConnectionContext<T extends ConnectionContext<T>>
 {
@@ -33,12 +33,7 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
 
     abstract T self();
 
-    /**
-     * Directory of a running media driver; null launches an own one in this process.
-     *
-     * @param aeronDirectoryName directory of the driver, or null.
-     * @return this for a fluent API.
-     */
+    /** Sets the directory of a running media driver. The default, null, launches an embedded driver. */
     public T aeronDirectoryName(final String aeronDirectoryName)
     {
         this.aeronDirectoryName = aeronDirectoryName;
@@ -50,12 +45,7 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
         return aeronDirectoryName;
     }
 
-    /**
-     * An Aeron client to share; it is not closed by this connection. Null makes an own one.
-     *
-     * @param aeron a running client, or null.
-     * @return this for a fluent API.
-     */
+    /** Sets an Aeron client to share, which this connection does not close. The default, null, creates a new one. */
     public T aeron(final Aeron aeron)
     {
         this.aeron = aeron;
@@ -67,48 +57,28 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
         return aeron;
     }
 
-    /**
-     * Who connects. Takes precedence over the key file and over id and secret.
-     *
-     * @param key the key, or null.
-     * @return this for a fluent API.
-     */
+    /** Sets the credentials. If not null, they take precedence over the key file, and over id and secret. */
     public T key(final PrincipalKey key)
     {
         this.key = key;
         return self();
     }
 
-    /**
-     * File to read the key from.
-     *
-     * @param keyFile a file as {@link PrincipalKey#read(Path)} wants it, or null.
-     * @return this for a fluent API.
-     */
+    /** Sets a key file in the format of {@link PrincipalKey#read(Path)}; null for none. */
     public T keyFile(final Path keyFile)
     {
         this.keyFile = keyFile;
         return self();
     }
 
-    /**
-     * Who connects, together with the secret.
-     *
-     * @param principalId the principal's id, or null.
-     * @return this for a fluent API.
-     */
+    /** Sets the principal's id, for use with {@link #secret(byte[])}; null for none. */
     public T principalId(final String principalId)
     {
         this.principalId = principalId;
         return self();
     }
 
-    /**
-     * The secret of the principal.
-     *
-     * @param secret 32 bytes, or null.
-     * @return this for a fluent API.
-     */
+    /** Sets the principal's secret of 32 bytes; null for none. */
     public T secret(final byte[] secret)
     {
         this.secret = secret;
@@ -121,11 +91,8 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
     }
 
     /**
-     * Told of what goes wrong without ending the connection: lost connections, refused logons, nodes that were left, a
-     * listener that throws.
-     *
-     * @param errorHandler called from the thread that polls or from the Aeron client's thread.
-     * @return this for a fluent API.
+     * Sets the handler for non-fatal errors: lost connections, rejected logons, node failovers, and exceptions from a
+     * listener. It is called on the polling thread or the Aeron client's thread.
      */
     public T errorHandler(final ErrorHandler errorHandler)
     {
@@ -138,12 +105,7 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
         return errorHandler;
     }
 
-    /**
-     * Clock of the timeouts.
-     *
-     * @param nanoClock monotonic.
-     * @return this for a fluent API.
-     */
+    /** Sets the monotonic clock for timeouts. */
     public T nanoClock(final NanoClock nanoClock)
     {
         this.nanoClock = nanoClock;

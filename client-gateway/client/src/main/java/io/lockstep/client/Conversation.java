@@ -22,12 +22,12 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Which commands went out and which were answered: sends, sends again, matches answers, finds those that never came.
- * Knows nothing of Aeron. Single-threaded, allocation free after warm-up.
+ * Tracks commands in flight: it sends them, resends them after a reconnect or a delay, correlates the responses, and
+ * times out commands without one. It does not depend on Aeron. Not thread-safe; allocation-free after warm-up.
  */
 final class Conversation implements ClusterTransport.Receiver
 {
-    /** Stands for what commands of administration set, where an account stands for its orders. */
+    /** The pseudo account id under which administrative commands are serialized. */
     static final long ADMINISTRATION = -1;
 
     private static final int RESEND_BATCH = 512;
@@ -66,13 +66,13 @@ final class Conversation implements ClusterTransport.Receiver
         this.transport = clusterTransport;
     }
 
-    /** Where to encode the next command. */
+    /** The buffer into which the next command is encoded. */
     MutableDirectBuffer buffer()
     {
         return pending.buffer();
     }
 
-    /** At which offset to encode the next command. */
+    /** The offset at which the next command is encoded, after its envelopes. */
     int offset()
     {
         return pending.offset(pending.freeSlot()) + envelopeLength();
@@ -83,13 +83,13 @@ final class Conversation implements ClusterTransport.Receiver
         return requestKey.length() + attribution.length();
     }
 
-    /** The idempotency key of the next commands. */
+    /** The idempotency key envelope for the next commands. */
     RequestKeyEncoder requestKey()
     {
         return requestKey;
     }
 
-    /** Who asks for the next commands. */
+    /** The audit envelope for the next commands. */
     Attribution attribution()
     {
         return attribution;
@@ -101,34 +101,34 @@ final class Conversation implements ClusterTransport.Receiver
         return nextCorrelationId;
     }
 
-    /** The request time to encode into the next order: the client's clock, but later than any given before. */
+    /** The request time for the next order: the client's clock, made strictly increasing. */
     long nextOrderTimeNs()
     {
         lastOrderTimeNs = Math.max(context.epochNanoClock().nanoTime(), lastOrderTimeNs + 1);
         return lastOrderTimeNs;
     }
 
-    /** Stands for an account's countdowns, which do not keep its orders waiting. */
+    /** The pseudo account id for an account's dead man's switch commands, so that they do not block its orders. */
     static long countdownsOf(final long accountId)
     {
         return ADMINISTRATION - accountId;
     }
 
-    /** Send the command that was encoded and wait for its answer. */
+    /** Sends the encoded command and tracks it until its response arrives. */
     long send(final int templateId, final int length)
     {
         return send(templateId, length, 0, false);
     }
 
-    /** Send the command that was encoded, which may close an order of an account, and wait for its answer. */
+    /** Sends an encoded command that may close an order, subject to the account's order window. */
     long sendOrder(final int templateId, final int length, final long accountId)
     {
         return sendInWindow(templateId, length, accountId, false);
     }
 
     /**
-     * Send the command that was encoded, which sets something, and wait for its answer. Sent again after a later one
-     * of the same account, or of administration, it would undo that: so until it is answered there is no later one.
+     * Sends an encoded last-writer-wins command. A resend could undo a later command, so later commands with the same
+     * account id are back pressured until the response arrives.
      */
     long sendAlone(final int templateId, final int length, final long accountId)
     {
@@ -157,7 +157,7 @@ final class Conversation implements ClusterTransport.Receiver
         return nextCorrelationId++;
     }
 
-    /** Send the message that was encoded; it has no answer. */
+    /** Sends an encoded message that has no response. */
     long sendUnanswered(final int length)
     {
         if (0 != envelopeLength())
@@ -171,7 +171,7 @@ final class Conversation implements ClusterTransport.Receiver
 
     private long offerNext(final int length)
     {
-        // What is being sent again goes first: a new command must not overtake it.
+        // Resends go first: a new command must not overtake them.
         if (pending.isFull() || PendingCommands.NULL_SLOT != pending.resendCursor())
         {
             return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
@@ -205,7 +205,7 @@ final class Conversation implements ClusterTransport.Receiver
         return resendCount;
     }
 
-    /** The end: nothing that still waits will be answered. */
+    /** Reports the outcome of every pending command as unknown. Called on close. */
     void abandon()
     {
         for (int slot = pending.head(); PendingCommands.NULL_SLOT != slot; slot = pending.head())
@@ -214,7 +214,6 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** {@inheritDoc} */
     public void onConnected(final int leaderMemberId)
     {
         pending.resendAll();
@@ -228,7 +227,6 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** {@inheritDoc} */
     public void onDisconnected()
     {
         try
@@ -241,7 +239,6 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** {@inheritDoc} */
     public void onMessage(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH)
@@ -256,7 +253,7 @@ final class Conversation implements ClusterTransport.Receiver
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         try
         {
-            // A template this version does not know is a newer exchange's, and nothing that was asked for.
+            // An unknown template comes from a newer exchange and is not a response to this client, so it is ignored.
             switch (header.templateId())
             {
                 case ExecutionReportDecoder.TEMPLATE_ID:
@@ -336,7 +333,7 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** The cluster's feature level lacks the envelope, so it has not looked at the command in it. */
+    /** Whether the cluster's feature level lacks the envelope. It has then not processed the command inside. */
     private boolean isUnknownEnvelope()
     {
         return RejectCode.UNKNOWN_MESSAGE == commandResult.code() &&
@@ -344,7 +341,9 @@ final class Conversation implements ClusterTransport.Receiver
             IdempotentCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId());
     }
 
-    /** A command that was sent twice is rejected twice, and only the first reject finds the envelope. */
+    /**
+     * Resends without the envelope. A command sent twice is rejected twice; only the first reject triggers the resend.
+     */
     private void onUnknownEnvelope(final int slot)
     {
         final int templateId = commandResult.refTemplateId();
@@ -358,14 +357,16 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** The cluster cannot tell whether an earlier copy of the request was applied. */
+    /** Whether the cluster has evicted the idempotency key's record, so that an earlier copy may have been applied. */
     private boolean isEvictedVerdict()
     {
         return RejectCode.STALE_REQUEST == commandResult.code() &&
             IdempotentCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId();
     }
 
-    /** Too old to be applied now: of an order or a move that was sent before, that does not say whether it was then. */
+    /**
+     * Whether an order or move was rejected as too old. After a resend, an earlier copy may still have been applied.
+     */
     private boolean isStaleOrder()
     {
         final int templateId = commandResult.refTemplateId();
@@ -377,10 +378,8 @@ final class Conversation implements ClusterTransport.Receiver
     }
 
     /**
-     * An answer, or a part of one, has come. A command that was sent twice is answered twice: the second answer is not
-     * for the listener.
-     *
-     * @return should the listener hear of it?
+     * Records a response, or a part of one. Returns whether to deliver it: a command sent twice gets two responses, and
+     * the duplicate is suppressed.
      */
     private boolean onAnswer(final long correlationId, final boolean isLast)
     {
@@ -391,7 +390,7 @@ final class Conversation implements ClusterTransport.Receiver
             {
                 return false;
             }
-            // Too late, its outcome was reported as unknown: the truth is still worth telling, once.
+            // A late response, after the outcome was reported as unknown. Deliver it, but only once.
             if (isLast)
             {
                 remember(correlationId);
@@ -435,7 +434,7 @@ final class Conversation implements ClusterTransport.Receiver
         int count = 0;
         if (PendingCommands.NULL_SLOT == pending.resendCursor() && transport.isConnected())
         {
-            // In the order of first sending, so whatever follows one that is too young is too young as well.
+            // The list is ordered by first send, so the scan stops at the first command that is too recent.
             for (int slot = pending.head();
                 PendingCommands.NULL_SLOT != slot && nowNs - pending.firstSentNs(slot) >= resendIntervalNs;
                 slot = pending.next(slot))

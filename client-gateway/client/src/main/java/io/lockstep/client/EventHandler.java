@@ -3,23 +3,23 @@ package io.lockstep.client;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the events of the recorded stream from an {@link EventTail}: in order, none missing, none twice, each
- * verified. Called on the thread that polls the tail.
+ * Receives the recorded events from an {@link EventTail}: verified, in order, and without gaps or duplicates. It is
+ * called on the thread that polls the tail.
  * <p>
- * What it throws comes out of {@link EventTail#poll(int)}, and the same event is delivered again by the next poll.
+ * An exception propagates out of {@link EventTail#poll(int)}, and the next poll delivers the same event again.
  */
 @FunctionalInterface
 public interface EventHandler
 {
     /**
-     * The next event.
+     * Handles the next event.
      *
-     * @param buffer      that holds it, valid during the call only.
-     * @param offset      of its SBE message header.
-     * @param length      of the whole event in bytes, message header and chain hash included.
-     * @param eventSeq    of it.
-     * @param endPosition of it: position of the stream after it.
-     * @param chainHash   of it, unsigned.
+     * @param buffer holds the event; valid only during the call.
+     * @param offset of the event's SBE message header.
+     * @param length in bytes, including the message header and the chain hash.
+     * @param eventSeq the event's sequence number.
+     * @param endPosition the stream position after the event.
+     * @param chainHash the event's chain hash, unsigned.
      */
     void onEvent(DirectBuffer buffer, int offset, int length, long eventSeq, long endPosition, long chainHash);
 }

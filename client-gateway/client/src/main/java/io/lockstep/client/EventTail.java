@@ -14,15 +14,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * The recorded event stream, from a checkpoint on and then live, read from the archive of one node at a time.
+ * Replays the recorded event stream from a checkpoint and then follows it live, from one node's archive at a time.
  * <p>
- * Of every event the tail checks that its {@code eventSeq} is the next, that its position is what
- * {@link io.lockstep.sbe.EventStream} computes, and that its chain hash follows from the event before it. When one of
- * these does not hold, or a node is gone, stopped, stalled or behind, the tail moves to the next node with the same
- * checkpoint. It never skips: when no node can continue it halts.
+ * The tail verifies every event: its {@code eventSeq} is the next one, its position is the one that {@link
+ * io.lockstep.sbe.EventStream} computes, and its chain hash follows from the previous event. If a check fails, or the
+ * node is unreachable, stopped, stalled or behind, the tail fails over to the next node at the same checkpoint. It
+ * never skips an event: if no node can continue, it halts.
  * <p>
- * <b>Threading:</b> none of its own; one thread owns it and calls {@link #poll(int)} in its duty cycle. The stream is
- * verified in place: no copy, and no allocation while it follows a node.
+ * <b>Threading:</b> the tail has no thread. One thread owns it and calls {@link #poll(int)} in its duty cycle. Events
+ * are verified in place, without copying, and nothing is allocated while the tail follows a node.
  */
 public final class EventTail implements AutoCloseable
 {
@@ -54,25 +54,23 @@ public final class EventTail implements AutoCloseable
         connection.aeron();
     }
 
-    /** What a tail is doing. */
+    /** The lifecycle state of a tail. */
     public enum State
     {
-        /** Looking for a node that can continue the stream. */
+        /** Searching for a node that can continue the stream. */
         CONNECTING,
         /** Reading from a node. */
         FOLLOWING,
-        /** No node can continue. Final. */
+        /** No node can continue the stream. This state is final. */
         HALTED,
-        /** Closed by its owner. Final. */
+        /** Closed by its owner. This state is final. */
         CLOSED
     }
 
     /**
-     * Start a tail. It connects while it is polled; nodes that are down are no error.
+     * Creates a tail at the context's checkpoint. It connects while it is polled, so nodes may be down at this point.
      *
-     * @param context configuration.
-     * @return a tail that holds the context's checkpoint.
-     * @throws IllegalArgumentException when the configuration is not complete or not valid.
+     * @throws IllegalArgumentException if the configuration is incomplete or invalid.
      */
     public static EventTail launch(final Context context)
     {
@@ -81,11 +79,11 @@ public final class EventTail implements AutoCloseable
     }
 
     /**
-     * Deliver the next events to the handler and look after the connection.
+     * Delivers the next events to the handler, and maintains the connection.
      *
-     * @param fragmentLimit most events to deliver.
-     * @return amount of work done; 0 lets the caller idle.
-     * @throws TailHaltedException when no node can continue after the checkpoint, and from then on at every call.
+     * @param fragmentLimit the maximum number of events to deliver.
+     * @return the work count; at 0 the caller may idle.
+     * @throws TailHaltedException if no node can continue after the checkpoint; every later call throws too.
      */
     public int poll(final int fragmentLimit)
     {
@@ -103,7 +101,7 @@ public final class EventTail implements AutoCloseable
         {
             return 0;
         }
-        // Outside of the attempt: no other node helps when the media driver cannot be reached.
+        // Outside the try block: failing over to another node does not help if the media driver is unreachable.
         final Aeron aeron = null == node ? connection.aeron() : null;
         int workCount;
         try
@@ -124,78 +122,51 @@ public final class EventTail implements AutoCloseable
         return workCount;
     }
 
-    /**
-     * Node that is read from, or tried.
-     *
-     * @return index in the list of archives.
-     */
+    /** Returns the node being read or tried, as an index into the list of archives. */
     public int currentNode()
     {
         return rounds.currentNode();
     }
 
     /**
-     * The last event that was delivered. Allocates; the parts are {@link #eventSeq()}, {@link #position()} and
-     * {@link #chainHash()}.
-     *
-     * @return a checkpoint to resume from.
+     * Returns a checkpoint of the last delivered event, from which a tail can resume. To avoid the allocation, use
+     * {@link #eventSeq()}, {@link #position()} and {@link #chainHash()}.
      */
     public Checkpoint checkpoint()
     {
         return new Checkpoint(eventSeq(), position(), chainHash());
     }
 
-    /**
-     * Sequence of the last event that was delivered.
-     *
-     * @return 0 before the first.
-     */
+    /** Returns the sequence of the last delivered event; 0 before the first. */
     public long eventSeq()
     {
         return verifier.eventSeq();
     }
 
-    /**
-     * Position of the stream after the last event that was delivered.
-     *
-     * @return bytes, 0 before the first.
-     */
+    /** Returns the stream position after the last delivered event, in bytes; 0 before the first. */
     public long position()
     {
         return verifier.position();
     }
 
-    /**
-     * Chain hash of the last event that was delivered.
-     *
-     * @return unsigned; 0 before the first.
-     */
+    /** Returns the unsigned chain hash of the last delivered event; 0 before the first. */
     public long chainHash()
     {
         return verifier.chainHash();
     }
 
-    /**
-     * Which chain it is: as configured, or learnt from the first event.
-     *
-     * @return unsigned; 0 while it is not known.
-     */
+    /** Returns the unsigned chain id, as configured or read from the first event; 0 while it is unknown. */
     public long chainId()
     {
         return verifier.chainId();
     }
 
-    /**
-     * What the tail is doing.
-     *
-     * @return state.
-     */
     public State state()
     {
         return state;
     }
 
-    /** Leave the node and release everything. */
+    /** Disconnects from the node and releases all resources. */
     public void close()
     {
         state = State.CLOSED;
@@ -262,7 +233,7 @@ public final class EventTail implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            // Aeron would swallow it; it belongs to whoever polls.
+            // Aeron would swallow the exception, so save it and rethrow it from poll().
             handlerFailure = ex;
             return ControlledFragmentHandler.Action.ABORT;
         }
@@ -307,9 +278,7 @@ public final class EventTail implements AutoCloseable
         throw new TailHaltedException(haltMessage);
     }
 
-    /**
-     * Configuration of a tail. Mutable, used once.
-     */
+    /** The configuration of a tail. A context is mutable, and serves one tail. */
     public static final class Context extends ConnectionContext<Context>
     {
         private String archives;
@@ -331,12 +300,7 @@ public final class EventTail implements AutoCloseable
             return this;
         }
 
-        /**
-         * Where the nodes' archives take requests: {@code host:port,host:port,…}, index = node id. Required.
-         *
-         * @param archives archive control endpoints.
-         * @return this for a fluent API.
-         */
+        /** Sets the nodes' archive control endpoints, in node id order: {@code host:port,host:port,…}. Required. */
         public Context archives(final String archives)
         {
             this.archives = archives;
@@ -349,10 +313,8 @@ public final class EventTail implements AutoCloseable
         }
 
         /**
-         * In which order nodes are tried, followers first by preference; empty is from 0 up.
-         *
-         * @param nodeOrder node ids, each once.
-         * @return this for a fluent API.
+         * Sets the order in which nodes are tried, preferably followers first. It must name each node id once. The
+         * default, empty, means ascending ids.
          */
         public Context nodeOrder(final int... nodeOrder)
         {
@@ -365,12 +327,7 @@ public final class EventTail implements AutoCloseable
             return nodeOrder;
         }
 
-        /**
-         * Host or address of this process, at which the nodes can reach it.
-         *
-         * @param responseHost 127.0.0.1 by default.
-         * @return this for a fluent API.
-         */
+        /** Sets the host name or address at which the nodes can reach this process. Default: 127.0.0.1. */
         public Context responseHost(final String responseHost)
         {
             this.responseHost = responseHost;
@@ -382,12 +339,7 @@ public final class EventTail implements AutoCloseable
             return responseHost;
         }
 
-        /**
-         * Stream id of the archives' control requests.
-         *
-         * @param controlStreamId Aeron's default, 10.
-         * @return this for a fluent API.
-         */
+        /** Sets the stream id of archive control requests. Default: 10, as in Aeron. */
         public Context controlStreamId(final int controlStreamId)
         {
             this.controlStreamId = controlStreamId;
@@ -399,12 +351,7 @@ public final class EventTail implements AutoCloseable
             return controlStreamId;
         }
 
-        /**
-         * The last event that the consumer holds.
-         *
-         * @param checkpoint {@link Checkpoint#START} by default.
-         * @return this for a fluent API.
-         */
+        /** Sets the last event that the consumer has processed. Default: {@link Checkpoint#START}. */
         public Context checkpoint(final Checkpoint checkpoint)
         {
             this.checkpoint = checkpoint;
@@ -417,11 +364,8 @@ public final class EventTail implements AutoCloseable
         }
 
         /**
-         * The chain that the consumer's data belongs to; another is refused at its first event. 0: any, and learnt
-         * from it.
-         *
-         * @param chainId unsigned.
-         * @return this for a fluent API.
+         * Sets the unsigned chain id of the consumer's data. A different chain is rejected at its first event. The
+         * default, 0, accepts any chain.
          */
         public Context chainId(final long chainId)
         {
@@ -434,12 +378,7 @@ public final class EventTail implements AutoCloseable
             return chainId;
         }
 
-        /**
-         * Receives the events. Required.
-         *
-         * @param handler called from {@link EventTail#poll(int)}.
-         * @return this for a fluent API.
-         */
+        /** Sets the event handler, which {@link EventTail#poll(int)} calls. Required. */
         public Context handler(final EventHandler handler)
         {
             this.handler = handler;
@@ -452,10 +391,8 @@ public final class EventTail implements AutoCloseable
         }
 
         /**
-         * Does the cluster have a leader? Without one, nodes that are behind the checkpoint may just be starting.
-         *
-         * @param leaderPresent asked before halting because all nodes are behind; true by default.
-         * @return this for a fluent API.
+         * Sets the check for whether the cluster has a leader. Without a leader, nodes that are behind the checkpoint
+         * may still be starting, so the tail does not halt because of them. Default: always true.
          */
         public Context leaderPresent(final BooleanSupplier leaderPresent)
         {
@@ -468,12 +405,7 @@ public final class EventTail implements AutoCloseable
             return leaderPresent;
         }
 
-        /**
-         * How long a node may take for each step of connecting.
-         *
-         * @param nodeTimeoutNs nanoseconds; 5 s by default.
-         * @return this for a fluent API.
-         */
+        /** Sets the timeout for each step of connecting to a node. Default: 5 s. */
         public Context nodeTimeoutNs(final long nodeTimeoutNs)
         {
             this.nodeTimeoutNs = nodeTimeoutNs;
@@ -486,10 +418,8 @@ public final class EventTail implements AutoCloseable
         }
 
         /**
-         * How long a node may deliver nothing before it is asked whether there is more, and then for the answer.
-         *
-         * @param stallTimeoutNs nanoseconds; 1 s by default.
-         * @return this for a fluent API.
+         * Sets how long a node may deliver nothing before the tail queries its recording position, and the timeout for
+         * that query. Default: 1 s.
          */
         public Context stallTimeoutNs(final long stallTimeoutNs)
         {
@@ -503,10 +433,8 @@ public final class EventTail implements AutoCloseable
         }
 
         /**
-         * How long no node may be able to continue, before the tail halts; nodes that start or catch up need a while.
-         *
-         * @param behindTimeoutNs nanoseconds; 30 s by default.
-         * @return this for a fluent API.
+         * Sets how long the tail waits for any node to be able to continue before it halts. Nodes need time to start
+         * and catch up. Default: 30 s.
          */
         public Context behindTimeoutNs(final long behindTimeoutNs)
         {
@@ -519,12 +447,7 @@ public final class EventTail implements AutoCloseable
             return behindTimeoutNs;
         }
 
-        /**
-         * Longest pause between two rounds over all nodes.
-         *
-         * @param maxBackoffNs nanoseconds; 1 s by default.
-         * @return this for a fluent API.
-         */
+        /** Sets the maximum backoff between two rounds over all nodes. Default: 1 s. */
         public Context maxBackoffNs(final long maxBackoffNs)
         {
             this.maxBackoffNs = maxBackoffNs;

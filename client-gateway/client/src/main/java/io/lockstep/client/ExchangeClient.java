@@ -10,32 +10,32 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
- * A session with the exchange: sends commands, receives their answers, survives the loss of a leader.
+ * A session with the exchange: it sends commands, receives their responses, and survives leader failover.
  * <p>
- * <b>Threading:</b> none of its own; the thread that owns it calls every method, and {@link #poll()} in its duty cycle,
- * never less than a few times a second.
+ * <b>Threading:</b> the client has no thread. One thread owns it, calls every method, and calls {@link #poll()} in its
+ * duty cycle, at least a few times a second.
  * <p>
- * <b>Sending:</b> each method encodes one command and offers it. The result is the command's correlation id, or
- * {@link #BACK_PRESSURED} or {@link #NOT_CONNECTED}: then nothing was sent and nothing is pending. Arguments that the
- * protocol cannot carry throw {@link IllegalArgumentException} and send nothing; business rules are the exchange's.
+ * <b>Sending:</b> each method encodes one command and offers it. It returns the command's correlation id, or {@link
+ * #BACK_PRESSURED} or {@link #NOT_CONNECTED} if nothing was sent. An argument that the protocol cannot carry throws
+ * {@link IllegalArgumentException}, and nothing is sent. The exchange checks the business rules.
  * <p>
- * <b>Answers:</b> a command is kept, encoded, until it is answered. After a reconnect or a change of leader, and when
- * no answer comes for a while, the same bytes are sent again, in the original order; the exchange applies each at most
- * once. Without an answer within the reply timeout the listener is told, exactly once, that the outcome is unknown.
- * Only the exchange can refuse a command: unknown is not failed.
+ * <b>Responses:</b> the client retains each encoded command until its response arrives. After a reconnect, a leader
+ * change or the resend interval, it resends the same bytes in the original order; the exchange applies each command at
+ * most once. If no response arrives within the reply timeout, the listener is notified exactly once that the outcome is
+ * unknown. Unknown does not mean failed: only the exchange can reject a command.
  * <p>
- * Nothing is allocated by sending, polling and re-sending after warm-up.
+ * Sending, polling and resending do not allocate after warm-up.
  */
 public final class ExchangeClient extends ExchangeCommands implements AutoCloseable
 {
     /**
-     * Not sent, nothing pending: the connection, the table of pending commands or the account's window of orders is
-     * full, or a command waits for its answer that no other may follow before. Poll and try again.
+     * The command was not sent; poll and retry. The connection, the table of pending commands or the account's order
+     * window is full, or an earlier command that must not be overtaken still awaits its response.
      */
     public static final long BACK_PRESSURED = -1;
-    /** Not sent, nothing pending: there is no session or no leader just now. Poll and try again. */
+    /** The command was not sent, because there is currently no session or no leader; poll and retry. */
     public static final long NOT_CONNECTED = -2;
-    /** An order id that is not given. */
+    /** The value for an absent order id. */
     public static final long NULL_ID = Long.MIN_VALUE;
 
     private static final long CONNECT_POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -64,13 +64,12 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     }
 
     /**
-     * Open a session, waiting for it up to the context's connect timeout.
+     * Opens a session, and waits for it up to the context's connect timeout.
      *
-     * @param context configuration.
-     * @return a client; connected, unless told not to wait.
-     * @throws IllegalArgumentException when the configuration is not complete or not valid.
-     * @throws TimeoutException        when no session was opened in time.
-     * @throws AuthenticationException when the exchange refuses the key.
+     * @return a connected client, unless the connect timeout is 0.
+     * @throws IllegalArgumentException if the configuration is incomplete or invalid.
+     * @throws TimeoutException if no session was opened in time.
+     * @throws AuthenticationException if the exchange rejects the key.
      */
     public static ExchangeClient connect(final Context context)
     {
@@ -91,48 +90,34 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     }
 
     /**
-     * Receive answers, keep the session open, connect again, send again, find timeouts.
+     * Delivers responses, sends keep-alives, reconnects, resends, and detects timeouts.
      *
-     * @return amount of work done; 0 lets the caller idle.
+     * @return the work count; at 0 the caller may idle.
      */
     public int poll()
     {
         return isClosed ? 0 : conversation.poll();
     }
 
-    /**
-     * Is there a session with a leader that commands can be sent to?
-     *
-     * @return true when there is.
-     */
+    /** Returns true if there is a session with a leader that can take commands. */
     public boolean isConnected()
     {
         return transport.isConnected();
     }
 
-    /**
-     * How many times a command was sent again.
-     *
-     * @return re-sends since the client was made.
-     */
+    /** Returns the total number of resends since the client was created. */
     public long resendCount()
     {
         return conversation.resendCount();
     }
 
-    /**
-     * How many commands wait for an answer.
-     *
-     * @return commands that are pending.
-     */
+    /** Returns the number of commands that await a response. */
     public int inFlight()
     {
         return conversation.inFlight();
     }
 
-    /**
-     * Close the session. Commands that still wait are reported as outcome unknown.
-     */
+    /** Closes the session. The outcome of each pending command is reported as unknown. */
     @Override
     public void close()
     {
@@ -171,9 +156,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
     }
 
-    /**
-     * Configuration of a client. Mutable, used once.
-     */
+    /** The configuration of a client. A context is mutable, and serves one client. */
     public static final class Context extends ConnectionContext<Context>
     {
         private String ingressEndpoints;
@@ -196,12 +179,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return this;
         }
 
-        /**
-         * Where the nodes take commands: {@code 0=host:port,1=host:port,…}. Required.
-         *
-         * @param ingressEndpoints members and their ingress endpoints.
-         * @return this for a fluent API.
-         */
+        /** Sets the cluster members' ingress endpoints: {@code 0=host:port,1=host:port,…}. Required. */
         public Context ingressEndpoints(final String ingressEndpoints)
         {
             this.ingressEndpoints = ingressEndpoints;
@@ -213,12 +191,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return ingressEndpoints;
         }
 
-        /**
-         * Template of the channels to the nodes; the endpoint is added.
-         *
-         * @param ingressChannel an Aeron UDP channel.
-         * @return this for a fluent API.
-         */
+        /** Sets the Aeron UDP channel for ingress, without an endpoint; each member's endpoint is added. */
         public Context ingressChannel(final String ingressChannel)
         {
             this.ingressChannel = ingressChannel;
@@ -231,10 +204,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * Where answers are received; the nodes must be able to reach it.
-         *
-         * @param egressChannel an Aeron UDP channel with an endpoint; port 0 picks a free one.
-         * @return this for a fluent API.
+         * Sets the Aeron UDP channel for responses. The nodes must be able to reach its endpoint; port 0 picks a free
+         * port.
          */
         public Context egressChannel(final String egressChannel)
         {
@@ -247,12 +218,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return egressChannel;
         }
 
-        /**
-         * Receives the answers. Required.
-         *
-         * @param listener called from {@link ExchangeClient#poll()}.
-         * @return this for a fluent API.
-         */
+        /** Sets the listener for responses, which {@link ExchangeClient#poll()} calls. Required. */
         public Context listener(final ExchangeListener listener)
         {
             this.listener = listener;
@@ -265,10 +231,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * How long a command waits for its answer, re-sends included, before its outcome is unknown.
-         *
-         * @param replyTimeoutNs nanoseconds; 5 s by default.
-         * @return this for a fluent API.
+         * Sets how long a command waits for its response, including resends, before its outcome is unknown. Default: 5
+         * s.
          */
         public Context replyTimeoutNs(final long replyTimeoutNs)
         {
@@ -282,10 +246,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * How long after the last sending an unanswered command is sent again; the interval doubles each time.
-         *
-         * @param resendIntervalNs nanoseconds; 1 s by default.
-         * @return this for a fluent API.
+         * Sets the delay before a command without a response is resent. It doubles with each resend, up to eightfold.
+         * Default: 1 s.
          */
         public Context resendIntervalNs(final long resendIntervalNs)
         {
@@ -299,10 +261,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * How long {@link ExchangeClient#connect(Context)} waits for the session; 0 does not wait.
-         *
-         * @param connectTimeoutNs nanoseconds; 10 s by default.
-         * @return this for a fluent API.
+         * Sets how long {@link ExchangeClient#connect(Context)} waits for the session; 0 does not wait. Default: 10 s.
          */
         public Context connectTimeoutNs(final long connectTimeoutNs)
         {
@@ -316,10 +275,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * How long one attempt to connect, or to reach a new leader, may take before it is given up and started afresh.
-         *
-         * @param sessionTimeoutNs nanoseconds; 5 s by default.
-         * @return this for a fluent API.
+         * Sets the timeout for one attempt to connect or to reach a new leader, after which a new attempt starts.
+         * Default: 5 s.
          */
         public Context sessionTimeoutNs(final long sessionTimeoutNs)
         {
@@ -333,11 +290,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * How long to wait for a new leader after the connection was lost, before a new session is opened; 0 is twice
-         * the nodes' own heartbeat timeout.
-         *
-         * @param newLeaderTimeoutNs nanoseconds; 0 by default.
-         * @return this for a fluent API.
+         * Sets how long to wait for a new leader after losing the connection, before opening a new session. The
+         * default, 0, means twice the nodes' leader heartbeat timeout.
          */
         public Context newLeaderTimeoutNs(final long newLeaderTimeoutNs)
         {
@@ -350,12 +304,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return newLeaderTimeoutNs;
         }
 
-        /**
-         * How often the session is kept open.
-         *
-         * @param keepAliveIntervalNs nanoseconds, at most 1 s; 500 ms by default.
-         * @return this for a fluent API.
-         */
+        /** Sets the interval between keep-alives, at most 1 s. Default: 500 ms. */
         public Context keepAliveIntervalNs(final long keepAliveIntervalNs)
         {
             this.keepAliveIntervalNs = keepAliveIntervalNs;
@@ -367,12 +316,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return keepAliveIntervalNs;
         }
 
-        /**
-         * How many commands may wait for an answer at a time.
-         *
-         * @param maxInFlight 1 to 65,536; 4,096 by default.
-         * @return this for a fluent API.
-         */
+        /** Sets the maximum number of commands that await a response: 1 to 65,536. Default: 4,096. */
         public Context maxInFlight(final int maxInFlight)
         {
             this.maxInFlight = maxInFlight;
@@ -385,12 +329,11 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * How many orders and cancels an account may send past its oldest one that is not answered; the next is back
-         * pressured. The exchange knows a repeated order among the account's open ones and those that closed last of
-         * all accounts; of an older one it can only say that it is too late to place it, and its outcome is unknown.
-         *
-         * @param orderWindow 1 to 255; 128 by default.
-         * @return this for a fluent API.
+         * Sets how many orders and cancels an account may send, counted from its oldest one without a response, before
+         * it is back pressured: 1 to 255. Default: 128.
+         * <p>
+         * The exchange deduplicates an order against the account's open orders and a bounded set of recently closed
+         * ones. It rejects an older resend as stale, and that order's outcome is then unknown.
          */
         public Context orderWindow(final int orderWindow)
         {
@@ -403,12 +346,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return orderWindow;
         }
 
-        /**
-         * Clock of the request times, which the exchange compares to its own.
-         *
-         * @param epochNanoClock nanoseconds since the epoch.
-         * @return this for a fluent API.
-         */
+        /** Sets the epoch clock for request times, which the exchange compares with cluster time. */
         public Context epochNanoClock(final EpochNanoClock epochNanoClock)
         {
             this.epochNanoClock = epochNanoClock;

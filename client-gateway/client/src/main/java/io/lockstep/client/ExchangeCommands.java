@@ -41,22 +41,21 @@ import org.agrona.concurrent.EpochNanoClock;
 import java.util.function.ToLongFunction;
 
 /**
- * Everything that can be asked of the exchange, one method per command. Each returns the command's correlation id, or
- * {@link ExchangeClient#BACK_PRESSURED} or {@link ExchangeClient#NOT_CONNECTED}: then nothing was sent and nothing is
- * pending. Requests are not kept.
+ * The exchange's commands, one method each. A method returns the command's correlation id, or {@link
+ * ExchangeClient#BACK_PRESSURED} or {@link ExchangeClient#NOT_CONNECTED} if nothing was sent. Request objects are not
+ * retained.
  * <p>
- * What is sent again must not undo what was asked for later. Orders and money have ids by which the exchange knows
- * them again; the commands that just set something have none, so of those ({@link #massCancel},
- * {@link #updateAccount}; {@link #setInstrumentStatus}, {@link #setFees}, {@link #setOrderRates}) one is under way at a
- * time, and while it is, the account's orders, or the other commands of administration that set something, are back
- * pressured.
+ * A resend must not undo a later command. The exchange deduplicates orders and money movements by their ids. Commands
+ * that overwrite state have no such id, so only one of them is in flight at a time. While {@link #massCancel} or {@link
+ * #updateAccount} awaits its response, the account's orders are back pressured. While {@link #setInstrumentStatus},
+ * {@link #setFees} or {@link #setOrderRates} does, the other administrative commands of this kind are.
  */
 public abstract class ExchangeCommands
 {
-    /** In place of the time at which a movement of money was first asked for: it is asked for now. */
+    /** The request time for the first attempt of a money movement: the client uses its current time. */
     public static final long NOW = 0;
 
-    /** In place of an account whose order rates are limited. */
+    /** The account id that selects the exchange-wide limits in {@link #setOrderRates}. */
     public static final long ALL_ACCOUNTS = 0;
 
     private final Conversation conversation;
@@ -85,14 +84,14 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Send a command and say who asked for it, and why. The exchange records both before what the command does. Below
-     * feature level 4 it cannot. Then it refuses both, and gets the command alone, after those that were sent
-     * meanwhile.
+     * Sends a command with audit information, which the exchange records before the command's effects. Below feature
+     * level 4 the exchange rejects the envelope, and the client resends the bare command, after any commands sent in
+     * the meantime.
      *
      * @param requestedBy a person or an API key: 1 to 64 printable ASCII characters.
-     * @param reason      for people to read, at most 128 bytes in UTF-8; may be null.
-     * @param command     calls the method that sends the command, on the client that it is given.
-     * @return what that method returns.
+     * @param reason free text of at most 128 bytes in UTF-8; may be null.
+     * @param command sends one command through the object that it is given.
+     * @return the result of {@code command}.
      */
     public final long attributed(
         final String requestedBy, final String reason, final ToLongFunction<ExchangeCommands> command)
@@ -109,13 +108,13 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Send a command with an idempotency key. If the exchange has a verdict for that key, the command has no effect:
-     * the listener gets a copy report, and then that verdict. It needs the role GATEWAY, CASHIER or ADMIN. Below
-     * feature level 5 the command is sent again without its key, and the listener is told so.
+     * Sends a command with an idempotency key. If the exchange already has a result for that key, the command has no
+     * effect: the listener gets a copy report, and then the original result. Requires the role GATEWAY, CASHIER or
+     * ADMIN. Below feature level 5 the client resends the command without its key, and notifies the listener.
      *
-     * @param key     of the request that the command stands for.
-     * @param command calls one method of these commands; it may be {@link #attributed}.
-     * @return the result of that method.
+     * @param key identifies the request that the command carries out.
+     * @param command sends one command through the object that it is given, possibly through {@link #attributed}.
+     * @return the result of {@code command}.
      */
     public final long idempotent(final RequestKey key, final ToLongFunction<ExchangeCommands> command)
     {
@@ -131,12 +130,11 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Record a reject that the caller has decided itself, so that later copies of the request get it too. Answered by
-     * one result: this code, or after a copy report the verdict that the request had already. It needs the role
-     * GATEWAY and feature level 5.
+     * Records that the caller has rejected a request, so that retries of it get the same reject. The response is one
+     * result with this code, or a copy report and the request's original result. Requires the role GATEWAY and feature
+     * level 5.
      *
-     * @param key  of the request.
-     * @param code not NONE.
+     * @param code any code but NONE.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long rejectRequest(final RequestKey key, final RejectCode code)
@@ -146,10 +144,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Send an order. Answered by execution reports, or by a result that refuses it. Its request time is later than
-     * that of every order before it, which is how the exchange tells it from one that it has forgotten.
+     * Places an order. The response is one or more execution reports, or a result that rejects it. Request times
+     * increase strictly, which lets the exchange distinguish a new order from the resend of one that it has evicted.
      *
-     * @param request fields of the order.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long newOrder(final OrderRequest request)
@@ -160,10 +157,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * As {@link #newOrder}, but the client order id may be that of an order which its owner has cancelled. Sent for an
-     * order of which the client does not know whether it was cancelled, it may place it a second time.
+     * Like {@link #newOrder}, but may reuse the client order id of an order that its owner has cancelled. Do not use it
+     * to retry an order that may have been cancelled: it could be placed twice.
      *
-     * @param request fields of the order.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long newOrderAgain(final OrderRequest request)
@@ -174,12 +170,10 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Cancel an order, by its id or else by its client order id. Repeating a cancel is safe.
+     * Cancels an order, by order id or client order id. A cancel is idempotent.
      *
-     * @param accountId         whose order it is.
-     * @param instrumentId      of the order.
-     * @param orderId           of the order; {@link ExchangeClient#NULL_ID} or 0 to go by the client order id.
-     * @param origClientOrderId the order's client order id; may be null when the order id is given.
+     * @param orderId {@link ExchangeClient#NULL_ID} or 0 to use the client order id.
+     * @param origClientOrderId may be null if the order id is given.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long cancelOrder(
@@ -191,11 +185,11 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Send a stop order that follows the price and is triggered when that comes back. It begins to follow at its stop
-     * price, or at once when it has none. Answered like {@link #newOrder}.
+     * Places a trailing stop. It starts to trail at its stop price, or at once if it has none, and triggers when the
+     * price reverses by the trailing delta. The response is as for {@link #newOrder}.
      *
-     * @param request       a STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT or TAKE_PROFIT_LIMIT order by quantity, not GTD.
-     * @param trailingDelta basis points that the price must come back, 10 to 2,000.
+     * @param request a STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT or TAKE_PROFIT_LIMIT order by base quantity; not GTD.
+     * @param trailingDelta in basis points, 10 to 2,000.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long newTrailingStop(final OrderRequest request, final int trailingDelta)
@@ -206,10 +200,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * As {@link #newTrailingStop}, but its id may be that of an order which its owner has cancelled.
+     * Like {@link #newTrailingStop}, but may reuse the client order id of an order that its owner has cancelled.
      *
-     * @param request       of the order.
-     * @param trailingDelta basis points that the price must come back, 10 to 2,000.
+     * @param trailingDelta in basis points, 10 to 2,000.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long newTrailingStopAgain(final OrderRequest request, final int trailingDelta)
@@ -220,10 +213,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Send several orders that depend on each other, all or none. Answered by an execution report for each, or by a
-     * result that refuses them. Repeating it with the same ids is safe.
+     * Places an order list atomically. The response is an execution report for each order, or a result that rejects the
+     * list. Repeating it with the same ids is idempotent.
      *
-     * @param request fields of the list and of its orders.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long newOrderList(final OrderListRequest request)
@@ -235,14 +227,12 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Cancel the open orders of a list. Answered by an execution report for each, or by a result that refuses it. By
-     * the client's id only a list with an open order is found.
+     * Cancels the open orders of a list. The response is an execution report for each, or a result that rejects the
+     * command. The client list id finds only lists with an open order.
      *
-     * @param accountId    whose list it is.
-     * @param instrumentId of the list.
-     * @param orderListId  of the list, which is that of its first order; {@link ExchangeClient#NULL_ID} or 0 to go by
-     *                     the client's id.
-     * @param clientListId the client's id of the list; may be null when the list id is given.
+     * @param orderListId the id of the list's first order; {@link ExchangeClient#NULL_ID} or 0 to use the client list
+     *     id.
+     * @param clientListId may be null if the list id is given.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long cancelOrderList(
@@ -254,10 +244,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * End an order and place another in its place, both or neither. Answered by execution reports on the new order, or
-     * by a result that refuses it.
+     * Atomically cancels an order and places a new one. The response is the new order's execution reports, or a result
+     * that rejects the command.
      *
-     * @param request which order, and fields of the new one.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long replaceOrder(final ReplaceRequest request)
@@ -268,13 +257,12 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Shrink an order in place; it keeps its priority. Answered by an execution report, or by a result that refuses it.
+     * Reduces an order's quantity, keeping its time priority. The response is an execution report, or a result that
+     * rejects the command.
      *
-     * @param accountId         whose order it is.
-     * @param instrumentId      of the order.
-     * @param orderId           of the order; {@link ExchangeClient#NULL_ID} or 0 to go by the client order id.
-     * @param origClientOrderId the order's client order id; may be null when the order id is given.
-     * @param quantity          the whole quantity that it is to have, what was filled included; mantissa.
+     * @param orderId {@link ExchangeClient#NULL_ID} or 0 to use the client order id.
+     * @param origClientOrderId may be null if the order id is given.
+     * @param quantity the new total quantity, including the filled part, as a mantissa.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long amendOrderQuantity(
@@ -291,14 +279,12 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * As {@link #amendOrderQuantity}, and the order gets another client order id.
+     * Like {@link #amendOrderQuantity}, and also gives the order a new client order id.
      *
-     * @param accountId         whose order it is.
-     * @param instrumentId      of the order.
-     * @param orderId           of the order; {@link ExchangeClient#NULL_ID} or 0 to go by the client order id.
-     * @param origClientOrderId the order's client order id; may be null when the order id is given.
-     * @param quantity          the whole quantity that it is to have, what was filled included; mantissa.
-     * @param clientOrderId     that it is to have.
+     * @param orderId {@link ExchangeClient#NULL_ID} or 0 to use the client order id.
+     * @param origClientOrderId may be null if the order id is given.
+     * @param quantity the new total quantity, including the filled part, as a mantissa.
+     * @param clientOrderId the new client order id.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long amendAndRenameOrder(
@@ -317,15 +303,13 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Give an order another price: it keeps its ids and what was filled, and queues behind all others there; it may
-     * trade at once. Answered by execution reports, or by a result that refuses it. Of two moves the one that was
-     * called for later counts, whichever arrives first.
+     * Changes an order's price. The order keeps its ids and fills, loses its time priority, and may trade at once. The
+     * response is one or more execution reports, or a result that rejects the command. Of two moves, the one with the
+     * later request time wins, regardless of arrival order.
      *
-     * @param accountId         whose order it is.
-     * @param instrumentId      of the order.
-     * @param orderId           of the order; {@link ExchangeClient#NULL_ID} or 0 to go by the client order id.
-     * @param origClientOrderId the order's client order id; may be null when the order id is given.
-     * @param price             that it is to have; mantissa.
+     * @param orderId {@link ExchangeClient#NULL_ID} or 0 to use the client order id.
+     * @param origClientOrderId may be null if the order id is given.
+     * @param price the new price, as a mantissa.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long moveOrder(
@@ -343,11 +327,10 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Cancel open orders of an account. Answered by one result with their number.
+     * Cancels an account's open orders. The response is one result with the number of cancelled orders.
      *
-     * @param accountId    whose orders.
-     * @param instrumentId in which instrument; 0 for all.
-     * @param side         of which side; null for both.
+     * @param instrumentId 0 for all instruments.
+     * @param side null for both sides.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long massCancel(final long accountId, final int instrumentId, final Side side)
@@ -358,12 +341,11 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Cancel open orders of an account after a while, unless this is called again before. One countdown of an account
-     * is under way at a time. Answered by one result.
+     * Arms a dead man's switch: the account's open orders are cancelled unless this is called again in time. Only one
+     * such command per account is in flight at a time. The response is one result.
      *
-     * @param accountId    whose orders.
-     * @param instrumentId in which instrument; 0 for all. Each has a countdown of its own.
-     * @param countdownNs  from the command on, at most a day; 0 ends the countdown.
+     * @param instrumentId 0 for all instruments. Each value has its own timer.
+     * @param countdownNs the delay from this command, at most a day; 0 disarms the switch.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long cancelAllAfter(final long accountId, final int instrumentId, final long countdownNs)
@@ -375,12 +357,10 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Ask for an order's state. Answered by a report with execType STATUS, or by UNKNOWN_ORDER.
+     * Queries an order. The response is an execution report with execType STATUS, or the result UNKNOWN_ORDER.
      *
-     * @param accountId     whose order it is.
-     * @param instrumentId  of the order.
-     * @param orderId       of the order; {@link ExchangeClient#NULL_ID} or 0 to go by the client order id.
-     * @param clientOrderId of the order; may be null when the order id is given.
+     * @param orderId {@link ExchangeClient#NULL_ID} or 0 to use the client order id.
+     * @param clientOrderId may be null if the order id is given.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long queryOrder(
@@ -391,10 +371,10 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Create an account.
+     * Creates an account.
      *
-     * @param accountId  of it, from 2.
-     * @param feeGroupId 0 for the instruments' own rates.
+     * @param accountId 2 or greater.
+     * @param feeGroupId 0 for each instrument's own rates.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long createAccount(final long accountId, final int feeGroupId)
@@ -403,10 +383,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Change an account's status or fee group, or cancel all of its orders. Answered by one result with the number of
-     * orders that were cancelled.
+     * Changes an account's status or fee group, or cancels all of its orders. The response is one result with the
+     * number of cancelled orders.
      *
-     * @param request what is to change.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long updateAccount(final AccountRequest request)
@@ -416,12 +395,11 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Credit an account. The transfer id makes repeating it safe.
+     * Credits an account. The transfer id makes the command idempotent.
      *
-     * @param accountId  to credit.
-     * @param assetId    what is credited.
-     * @param amount     minor units of the asset.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
+     * @param amount in minor units of the asset.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long deposit(
@@ -431,15 +409,13 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Credit an account. The transfer id makes repeating it safe.
+     * Credits an account. The transfer id makes the command idempotent.
      *
-     * @param accountId  to credit.
-     * @param assetId    what is credited.
-     * @param amount     minor units of the asset.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
-     * @param requestTimeNs when this movement was first asked for, nanoseconds since the epoch, or {@link #NOW}. The
-     *                      exchange knows a transfer id for seven days; what is repeated later is refused as stale by
-     *                      this time, and by it alone.
+     * @param amount in minor units of the asset.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
+     * @param requestTimeNs the epoch time of the first attempt, or {@link #NOW}. Transfer ids are deduplicated for
+     *     seven days; after that, only this time lets the exchange reject a retry as stale.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long deposit(
@@ -455,12 +431,11 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Debit an account. The transfer id makes repeating it safe.
+     * Debits an account. The transfer id makes the command idempotent.
      *
-     * @param accountId  to debit.
-     * @param assetId    what is debited.
-     * @param amount     minor units of the asset.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
+     * @param amount in minor units of the asset.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long withdraw(
@@ -470,15 +445,13 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Debit an account. The transfer id makes repeating it safe.
+     * Debits an account. The transfer id makes the command idempotent.
      *
-     * @param accountId  to debit.
-     * @param assetId    what is debited.
-     * @param amount     minor units of the asset.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
-     * @param requestTimeNs when this movement was first asked for, nanoseconds since the epoch, or {@link #NOW}. The
-     *                      exchange knows a transfer id for seven days; what is repeated later is refused as stale by
-     *                      this time, and by it alone.
+     * @param amount in minor units of the asset.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
+     * @param requestTimeNs the epoch time of the first attempt, or {@link #NOW}. Transfer ids are deduplicated for
+     *     seven days; after that, only this time lets the exchange reject a retry as stale.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long withdraw(
@@ -494,9 +467,8 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Move money from one account to another, both or neither. The transfer id makes repeating it safe.
+     * Atomically moves money between two accounts. The transfer id makes the command idempotent.
      *
-     * @param request fields of the transfer.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long transfer(final TransferRequest request)
@@ -505,13 +477,12 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * First phase of a withdrawal: hold the amount until {@link #completeWithdrawal}. The transfer id makes repeating
-     * it safe.
+     * Starts a two-phase withdrawal: holds the amount until {@link #completeWithdrawal}. The transfer id makes the
+     * command idempotent.
      *
-     * @param accountId  to debit.
-     * @param assetId    what is debited.
-     * @param amount     minor units of the asset.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
+     * @param amount in minor units of the asset.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long holdWithdrawal(
@@ -521,16 +492,14 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * First phase of a withdrawal: hold the amount until {@link #completeWithdrawal}. The transfer id makes repeating
-     * it safe.
+     * Starts a two-phase withdrawal: holds the amount until {@link #completeWithdrawal}. The transfer id makes the
+     * command idempotent.
      *
-     * @param accountId  to debit.
-     * @param assetId    what is debited.
-     * @param amount     minor units of the asset.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
-     * @param requestTimeNs when this movement was first asked for, nanoseconds since the epoch, or {@link #NOW}. The
-     *                      exchange knows a transfer id for seven days; what is repeated later is refused as stale by
-     *                      this time, and by it alone.
+     * @param amount in minor units of the asset.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
+     * @param requestTimeNs the epoch time of the first attempt, or {@link #NOW}. Transfer ids are deduplicated for
+     *     seven days; after that, only this time lets the exchange reject a retry as stale.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long holdWithdrawal(
@@ -546,11 +515,10 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Second phase of a withdrawal. Repeating it in the same way is safe.
+     * Completes a two-phase withdrawal. Repeating it with the same arguments is idempotent.
      *
-     * @param accountId  of the withdrawal.
-     * @param transferId that it was held with.
-     * @param isSettled  true: the money has left; false: it is given back.
+     * @param transferId the id given to {@link #holdWithdrawal}.
+     * @param isSettled true if the money has been paid out; false to release it back to the account.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long completeWithdrawal(
@@ -562,13 +530,12 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Correct a balance. The transfer id makes repeating it safe.
+     * Corrects a balance. The transfer id makes the command idempotent.
      *
-     * @param accountId  to correct.
-     * @param assetId    what is corrected.
-     * @param amount     minor units of the asset, added to what is available; negative takes away.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
-     * @param note       why: 1 to 36 of the same characters.
+     * @param amount in minor units, added to the available balance; may be negative.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
+     * @param note the reason, in the same format as the transfer id.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long adjustBalance(
@@ -582,16 +549,14 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Correct a balance. The transfer id makes repeating it safe.
+     * Corrects a balance. The transfer id makes the command idempotent.
      *
-     * @param accountId  to correct.
-     * @param assetId    what is corrected.
-     * @param amount     minor units of the asset, added to what is available; negative takes away.
-     * @param transferId unique per account, over all money commands: 1 to 36 of A-Z a-z 0-9 - _ . : /
-     * @param note       why: 1 to 36 of the same characters.
-     * @param requestTimeNs when this movement was first asked for, nanoseconds since the epoch, or {@link #NOW}. The
-     *                      exchange knows a transfer id for seven days; what is repeated later is refused as stale by
-     *                      this time, and by it alone.
+     * @param amount in minor units, added to the available balance; may be negative.
+     * @param transferId unique across the account's money commands: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . :
+     *     /}.
+     * @param note the reason, in the same format as the transfer id.
+     * @param requestTimeNs the epoch time of the first attempt, or {@link #NOW}. Transfer ids are deduplicated for
+     *     seven days; after that, only this time lets the exchange reject a retry as stale.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long adjustBalance(
@@ -608,9 +573,8 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Ask for all balances of an account.
+     * Queries all balances of an account.
      *
-     * @param accountId to ask for.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long queryBalances(final long accountId)
@@ -619,9 +583,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Begin the cluster's life; the first command of all.
+     * Initializes a new cluster. It must be the first command.
      *
-     * @param chainId names the event chain, unsigned, not 0.
+     * @param chainId identifies the event chain; unsigned, and not 0.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long genesis(final long chainId)
@@ -630,9 +594,10 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Take the commands that later releases added. Send it after an upgrade, when every node runs the new release.
+     * Enables the commands that later releases added. Send it after an upgrade, once every node runs the new release.
      *
-     * @param featureLevel not lower than the cluster's; {@link io.lockstep.sbe.FeatureLevel#LATEST} for all commands.
+     * @param featureLevel at least the cluster's current level; {@link io.lockstep.sbe.FeatureLevel#LATEST} for all
+     *     commands.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long setFeatureLevel(final int featureLevel)
@@ -641,11 +606,11 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Create an asset.
+     * Creates an asset.
      *
-     * @param assetId from 1.
-     * @param scale   decimals of the minor unit, 0 to 18.
-     * @param code    1 to 16 of A-Z 0-9 _
+     * @param assetId 1 or greater.
+     * @param scale the decimal places of the minor unit, 0 to 18.
+     * @param code 1 to 16 characters of {@code A-Z 0-9 _}.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long createAsset(final int assetId, final int scale, final CharSequence code)
@@ -654,9 +619,8 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Create an instrument.
+     * Creates an instrument.
      *
-     * @param request fields of the instrument.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long createInstrument(final InstrumentRequest request)
@@ -665,10 +629,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Give an instrument another status. Answered by one result with the number of orders that were cancelled.
+     * Changes an instrument's status. The response is one result with the number of cancelled orders.
      *
-     * @param instrumentId of it.
-     * @param status       from now on; DELISTED is final.
+     * @param status the new status; DELISTED is final.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
@@ -679,7 +642,8 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Halt every instrument in which orders can trade. Answered by one result, a duplicate when there was none.
+     * Halts every instrument in which orders can trade. The response is one result, marked as a duplicate if there was
+     * no such instrument.
      *
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
@@ -690,9 +654,8 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Set fee rates, from the next fill on.
+     * Sets fee rates, effective from the next fill.
      *
-     * @param request whose, where, and how much.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long setFees(final FeesRequest request)
@@ -702,11 +665,11 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Limit how many orders an account may place, by cluster time.
+     * Limits the rate of an account's new orders, measured in cluster time.
      *
-     * @param accountId          whose limits, or {@link #ALL_ACCOUNTS}: of those that have none of their own.
-     * @param ordersPer10Seconds most new orders in ten seconds; 0 for any, -1 for what all accounts may.
-     * @param ordersPerDay       most new orders in a day in UTC; 0 for any, -1 for what all accounts may.
+     * @param accountId an account, or {@link #ALL_ACCOUNTS} for the exchange-wide limits.
+     * @param ordersPer10Seconds 0 for unlimited; -1 to use the exchange-wide limit.
+     * @param ordersPerDay per UTC day; 0 for unlimited; -1 to use the exchange-wide limit.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long setOrderRates(final long accountId, final int ordersPer10Seconds, final int ordersPerDay)
@@ -717,7 +680,7 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Have every node hash its state at one log position.
+     * Makes every node hash its state at the same log position.
      *
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
@@ -727,10 +690,10 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Tell the exchange that all sinks hold all events up to one. Never answered, never sent again.
+     * Acknowledges that all sinks have durably stored the events up to {@code eventSeq}. The message has no response
+     * and is never resent.
      *
-     * @param eventSeq of the last event that is held durably.
-     * @param position of the stream after it.
+     * @param position the stream position after that event.
      * @return 0, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long settlementAck(final long eventSeq, final long position)

@@ -7,83 +7,62 @@ import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 
 /**
- * What an {@link ExchangeClient} has to tell. Called on the thread that calls {@link ExchangeClient#poll()}, inside
- * it. A listener may send commands but must neither poll nor close the client. Decoders are flyweights, valid during
- * the call only. The answer to a command is delivered once, also when the command had to be sent more than once.
+ * Receives the responses and connection events of an {@link ExchangeClient}, from within {@link ExchangeClient#poll()}.
+ * A listener may send commands, but must not poll or close the client. Decoders are flyweights, valid only during the
+ * call. A command's response is delivered once, even if the command was resent.
  * <p>
- * An exception thrown here goes to the client's error handler; the command that was answered stays answered.
+ * An exception thrown here goes to the client's error handler, and the response is not delivered again.
  */
 public interface ExchangeListener
 {
     /**
-     * An order changed, or a query of it is answered. The answer to a command is complete with the report whose
-     * {@code lastOfCommand} is TRUE. {@code correlationId} is null when no command of this session caused it.
-     *
-     * @param report valid during the call.
+     * Reports an order's change, or responds to an order query. A command's response ends with the report whose {@code
+     * lastOfCommand} is TRUE. {@code correlationId} has its SBE null value if no command of this session caused the
+     * report.
      */
     void onExecutionReport(ExecutionReportDecoder report);
 
     /**
-     * The answer to everything but an accepted order or cancel. {@code code} NONE: applied.
-     *
-     * @param result valid during the call.
+     * Responds to every command that has no report of its own, and to rejected commands. A {@code code} of NONE means
+     * that the command was applied.
      */
     void onCommandResult(CommandResultDecoder result);
 
-    /**
-     * Balances of one account. The answer may come in parts; the last has {@code lastOfCommand} TRUE.
-     *
-     * @param report valid during the call.
-     */
+    /** Reports an account's balances. The response may have several parts; the last has {@code lastOfCommand} TRUE. */
     void onBalanceReport(BalanceReportDecoder report);
 
-    /**
-     * The hash of the state at one log position.
-     *
-     * @param report valid during the call.
-     */
+    /** Reports the hash of the exchange's state at one log position. */
     default void onStateHashReport(final StateHashReportDecoder report)
     {
     }
 
     /**
-     * The command is a copy of an earlier one and had no effect. Its answer follows, with the first copy's verdict.
-     * Reports of this command that came before belong to an answer that broke off.
-     *
-     * @param report valid during the call.
+     * Reports that a command duplicates an earlier one and had no effect. The original's result follows. Any earlier
+     * reports for this command belong to a response that was interrupted.
      */
     default void onCopyReport(final CopyReportDecoder report)
     {
     }
 
-    /**
-     * The cluster is below feature level 5, so a command was sent again without its idempotency key.
-     *
-     * @param correlationId of the command.
-     */
+    /** Reports that a command was resent without its idempotency key, because the cluster is below feature level 5. */
     default void onRequestKeyIgnored(final long correlationId)
     {
     }
 
     /**
-     * No answer came within the reply timeout, re-sends included: the command may or may not have been applied. Told
-     * exactly once per command. An answer that comes later is still delivered by the methods above.
+     * Reports that no response arrived within the reply timeout, so the command may or may not have been applied. It is
+     * called exactly once per command. A late response is still delivered through the other methods.
      *
-     * @param correlationId of the command.
-     * @param templateId    of the command in the client protocol.
+     * @param templateId the command's SBE template id.
      */
     void onOutcomeUnknown(long correlationId, int templateId);
 
-    /**
-     * A session is open, or it moved to another leader. Commands that wait for an answer are being sent again.
-     *
-     * @param leaderMemberId id of the node that leads.
-     */
+    /** Reports that a session was opened, or moved to a new leader. Pending commands are being resent. */
     default void onConnected(final int leaderMemberId)
     {
     }
 
-    /** The session is gone. The client connects again by itself; commands that wait for an answer are kept. */
+    /** Reports that the session was lost. The client reconnects by itself, and retains its pending commands. */
     default void onDisconnected()
     {
     }

@@ -1,8 +1,8 @@
 package io.lockstep.client;
 
 /**
- * Fee rates to set: mutable, to be filled, sent by {@link ExchangeClient#setFees(FeesRequest)} and used again. Not
- * thread-safe. Nothing is kept of it after the call.
+ * The fee rates for {@link ExchangeClient#setFees(FeesRequest)}. A request is mutable, and is not retained after the
+ * call, so it can be reused. Setters return {@code this}. Not thread-safe.
  */
 public final class FeesRequest
 {
@@ -11,53 +11,33 @@ public final class FeesRequest
     int makerFeePpm;
     int takerFeePpm;
 
-    /** Free of charge in all instruments. */
+    /** Creates a request with all fields 0: no fees, for all instruments. */
     public FeesRequest()
     {
     }
 
-    /**
-     * Whose rates: from 0, which is the instrument's own.
-     *
-     * @param feeGroupId to set.
-     * @return this.
-     */
+    /** Sets the fee group: 0 or greater. Group 0 stands for the instrument's own rates. */
     public FeesRequest feeGroupId(final int feeGroupId)
     {
         this.feeGroupId = feeGroupId;
         return this;
     }
 
-    /**
-     * In which instrument: from 1, or 0 for wherever the group has no rates of its own.
-     *
-     * @param instrumentId to set.
-     * @return this.
-     */
+    /** Sets the instrument; 0 sets the group's default for instruments in which it has no specific rates. */
     public FeesRequest instrumentId(final int instrumentId)
     {
         this.instrumentId = instrumentId;
         return this;
     }
 
-    /**
-     * Maker's fee, millionths; negative is a rebate.
-     *
-     * @param makerFeePpm to set.
-     * @return this.
-     */
+    /** Sets the maker fee in parts per million; negative for a rebate. */
     public FeesRequest makerFeePpm(final int makerFeePpm)
     {
         this.makerFeePpm = makerFeePpm;
         return this;
     }
 
-    /**
-     * Taker's fee, millionths.
-     *
-     * @param takerFeePpm to set.
-     * @return this.
-     */
+    /** Sets the taker fee in parts per million. */
     public FeesRequest takerFeePpm(final int takerFeePpm)
     {
         this.takerFeePpm = takerFeePpm;

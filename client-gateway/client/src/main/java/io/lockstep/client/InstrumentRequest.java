@@ -3,10 +3,10 @@ package io.lockstep.client;
 import io.lockstep.sbe.common.InstrumentStatus;
 
 /**
- * A new instrument's fields: mutable, to be filled and sent by
- * {@link ExchangeClient#createInstrument(InstrumentRequest)}. Not thread-safe. Nothing is kept of it after the call.
+ * The fields for {@link ExchangeClient#createInstrument(InstrumentRequest)}. A request is mutable, and is not retained
+ * after the call, so it can be reused. Setters return {@code this}. Not thread-safe.
  * <p>
- * Prices and quantities are mantissas in the scales given here, notionals are minor units of the quote asset.
+ * Prices and quantities are mantissas at the scales set here. Notionals are minor units of the quote asset.
  */
 public final class InstrumentRequest
 {
@@ -31,17 +31,13 @@ public final class InstrumentRequest
     int priceBandBps;
     InstrumentStatus instrumentStatus;
 
-    /** An empty request; see {@link #reset()}. */
+    /** Creates an empty request; see {@link #reset()}. */
     public InstrumentRequest()
     {
         reset();
     }
 
-    /**
-     * Forget everything: status TRADING, no reference price, all else 0 or not given.
-     *
-     * @return this.
-     */
+    /** Resets the status to TRADING, the reference price and symbol to absent, and all other fields to 0. */
     public InstrumentRequest reset()
     {
         instrumentId = 0;
@@ -67,253 +63,151 @@ public final class InstrumentRequest
         return this;
     }
 
-    /**
-     * Its id: from 1.
-     *
-     * @param instrumentId to set.
-     * @return this.
-     */
+    /** Sets the instrument id: 1 or greater. */
     public InstrumentRequest instrumentId(final int instrumentId)
     {
         this.instrumentId = instrumentId;
         return this;
     }
 
-    /**
-     * Its name: 1 to 16 of A-Z 0-9 _
-     *
-     * @param symbol to set.
-     * @return this.
-     */
+    /** Sets the symbol: 1 to 16 characters of {@code A-Z 0-9 _}. */
     public InstrumentRequest symbol(final CharSequence symbol)
     {
         this.symbol = symbol;
         return this;
     }
 
-    /**
-     * What is bought and sold: from 1.
-     *
-     * @param baseAssetId to set.
-     * @return this.
-     */
+    /** Sets the asset that is bought and sold: 1 or greater. */
     public InstrumentRequest baseAssetId(final int baseAssetId)
     {
         this.baseAssetId = baseAssetId;
         return this;
     }
 
-    /**
-     * What is paid with: from 1.
-     *
-     * @param quoteAssetId to set.
-     * @return this.
-     */
+    /** Sets the asset in which prices are quoted: 1 or greater. */
     public InstrumentRequest quoteAssetId(final int quoteAssetId)
     {
         this.quoteAssetId = quoteAssetId;
         return this;
     }
 
-    /**
-     * Decimals of a price mantissa: 0 to 18.
-     *
-     * @param priceScale to set.
-     * @return this.
-     */
+    /** Sets the decimal places of a price mantissa: 0 to 18. */
     public InstrumentRequest priceScale(final int priceScale)
     {
         this.priceScale = priceScale;
         return this;
     }
 
-    /**
-     * Decimals of a quantity mantissa: 0 to 18.
-     *
-     * @param quantityScale to set.
-     * @return this.
-     */
+    /** Sets the decimal places of a quantity mantissa: 0 to 18. */
     public InstrumentRequest quantityScale(final int quantityScale)
     {
         this.quantityScale = quantityScale;
         return this;
     }
 
-    /**
-     * Prices are multiples of it, mantissa.
-     *
-     * @param tickSize to set.
-     * @return this.
-     */
+    /** Sets the price increment, as a mantissa. */
     public InstrumentRequest tickSize(final long tickSize)
     {
         this.tickSize = tickSize;
         return this;
     }
 
-    /**
-     * Lowest price, mantissa.
-     *
-     * @param minPrice to set.
-     * @return this.
-     */
+    /** Sets the lowest order price, as a mantissa. */
     public InstrumentRequest minPrice(final long minPrice)
     {
         this.minPrice = minPrice;
         return this;
     }
 
-    /**
-     * Highest price, mantissa.
-     *
-     * @param maxPrice to set.
-     * @return this.
-     */
+    /** Sets the highest order price, as a mantissa. */
     public InstrumentRequest maxPrice(final long maxPrice)
     {
         this.maxPrice = maxPrice;
         return this;
     }
 
-    /**
-     * Quantities are multiples of it, mantissa.
-     *
-     * @param lotSize to set.
-     * @return this.
-     */
+    /** Sets the quantity increment, as a mantissa. */
     public InstrumentRequest lotSize(final long lotSize)
     {
         this.lotSize = lotSize;
         return this;
     }
 
-    /**
-     * Smallest order, mantissa.
-     *
-     * @param minQuantity to set.
-     * @return this.
-     */
+    /** Sets the smallest order quantity, as a mantissa. */
     public InstrumentRequest minQuantity(final long minQuantity)
     {
         this.minQuantity = minQuantity;
         return this;
     }
 
-    /**
-     * Largest order, mantissa.
-     *
-     * @param maxQuantity to set.
-     * @return this.
-     */
+    /** Sets the largest order quantity, as a mantissa. */
     public InstrumentRequest maxQuantity(final long maxQuantity)
     {
         this.maxQuantity = maxQuantity;
         return this;
     }
 
-    /**
-     * Smallest price times quantity, minor units of the quote asset.
-     *
-     * @param minNotional to set.
-     * @return this.
-     */
+    /** Sets the smallest order value, price times quantity, in minor units of the quote asset. */
     public InstrumentRequest minNotional(final long minNotional)
     {
         this.minNotional = minNotional;
         return this;
     }
 
-    /**
-     * Largest price times quantity, minor units of the quote asset.
-     *
-     * @param maxNotional to set.
-     * @return this.
-     */
+    /** Sets the largest order value, price times quantity, in minor units of the quote asset. */
     public InstrumentRequest maxNotional(final long maxNotional)
     {
         this.maxNotional = maxNotional;
         return this;
     }
 
-    /**
-     * Anchors the price band until the first trade, mantissa; not given by default.
-     *
-     * @param referencePrice to set.
-     * @return this.
-     */
+    /** Sets the centre of the price band until the first trade, as a mantissa. Absent by default. */
     public InstrumentRequest referencePrice(final long referencePrice)
     {
         this.referencePrice = referencePrice;
         return this;
     }
 
-    /**
-     * Open orders per account in this instrument.
-     *
-     * @param maxOpenOrders to set.
-     * @return this.
-     */
+    /** Sets the maximum number of open orders per account in this instrument. */
     public InstrumentRequest maxOpenOrders(final int maxOpenOrders)
     {
         this.maxOpenOrders = maxOpenOrders;
         return this;
     }
 
-    /**
-     * Maker's fee, millionths; negative is a rebate.
-     *
-     * @param makerFeePpm to set.
-     * @return this.
-     */
+    /** Sets the maker fee in parts per million; negative for a rebate. */
     public InstrumentRequest makerFeePpm(final int makerFeePpm)
     {
         this.makerFeePpm = makerFeePpm;
         return this;
     }
 
-    /**
-     * Taker's fee, millionths.
-     *
-     * @param takerFeePpm to set.
-     * @return this.
-     */
+    /** Sets the taker fee in parts per million. */
     public InstrumentRequest takerFeePpm(final int takerFeePpm)
     {
         this.takerFeePpm = takerFeePpm;
         return this;
     }
 
-    /**
-     * Width of the price band, basis points; 0 is none.
-     *
-     * @param priceBandBps to set.
-     * @return this.
-     */
+    /** Sets the width of the price band in basis points; 0 for no band. */
     public InstrumentRequest priceBandBps(final int priceBandBps)
     {
         this.priceBandBps = priceBandBps;
         return this;
     }
 
-    /**
-     * State it starts in; TRADING when not set.
-     *
-     * @param instrumentStatus to set.
-     * @return this.
-     */
+    /** Sets the initial status. Default: TRADING. */
     public InstrumentRequest instrumentStatus(final InstrumentStatus instrumentStatus)
     {
         this.instrumentStatus = instrumentStatus;
         return this;
     }
 
-    /** {@return its id} */
     public int instrumentId()
     {
         return instrumentId;
     }
 
-    /** {@return its name} */
     public CharSequence symbol()
     {
         return symbol;

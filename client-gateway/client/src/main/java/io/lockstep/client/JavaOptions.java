@@ -1,7 +1,7 @@
 package io.lockstep.client;
 
 /**
- * The option that Java must be started with. Without it Agrona fails with an error that does not name the option.
+ * Checks for the JVM option that Agrona needs. Without it, Agrona fails with an error that does not name the option.
  */
 final class JavaOptions
 {
@@ -11,11 +11,7 @@ final class JavaOptions
     {
     }
 
-    /**
-     * Refuse to go on without the option.
-     *
-     * @param agrona module that Agrona's buffers are in.
-     */
+    /** Throws unless the JDK's internal package is exported to Agrona's module. */
     static void check(final Module agrona)
     {
         if (!Object.class.getModule().isExported(PACKAGE, agrona))

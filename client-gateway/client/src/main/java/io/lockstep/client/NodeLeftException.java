@@ -1,6 +1,6 @@
 package io.lockstep.client;
 
-/** A node has to be left. Thrown and caught inside the tail only; carries no stack trace. */
+/** Signals that the event tail must fail over from its current node. Internal control flow, without a stack trace. */
 final class NodeLeftException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

@@ -5,12 +5,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Which node is read from next, and what is held against each since the last event: round after round through all of
- * them, with a pause between rounds that grows. Single-threaded.
+ * Selects the node from which the event tail reads: round-robin, with exponential backoff between rounds. It also
+ * records why each node has failed since the last event. Not thread-safe.
  */
 final class NodeRounds
 {
-    /** The first pause. */
     static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final String[] endpoints;
@@ -37,7 +36,7 @@ final class NodeRounds
         ableAtNs = nowNs;
     }
 
-    /** Index of the node that is read from, or tried. */
+    /** The index of the node being read or tried. */
     int currentNode()
     {
         return order[orderIndex];
@@ -48,13 +47,13 @@ final class NodeRounds
         return endpoints[currentNode()];
     }
 
-    /** Is the pause between two rounds over? */
+    /** Whether the backoff between two rounds has elapsed. */
     boolean isDue(final long nowNs)
     {
         return nowNs - retryAtNs >= 0;
     }
 
-    /** An event came: what was held against nodes was held before it. */
+    /** An event arrived, so earlier failures and the backoff are reset. */
     void onEvent()
     {
         if (hasVerdicts)
@@ -66,13 +65,13 @@ final class NodeRounds
         }
     }
 
-    /** The node that is read from can continue the stream. */
+    /** Records that the current node can continue the stream. */
     void onAble(final long nowNs)
     {
         ableAtNs = nowNs;
     }
 
-    /** The current node was left. */
+    /** Records why the current node failed. */
     void onLeft(final NodeVerdict verdict, final String reason)
     {
         verdicts[currentNode()] = verdict;
@@ -81,8 +80,9 @@ final class NodeRounds
     }
 
     /**
-     * Recordings do not mend themselves, so when all are broken at the same place nothing will. A node that is behind
-     * may still catch up: that, and a refusal, has to last, and only counts while the cluster works.
+     * Whether the tail must halt. Corrupt recordings never recover, so it halts at once if all nodes are BROKEN. A node
+     * that is behind or rejects the replay may recover, so that must last for the timeout, while the cluster has a
+     * leader.
      */
     boolean isHopeless(final long nowNs, final long behindTimeoutNs, final BooleanSupplier leaderPresent)
     {
@@ -98,7 +98,7 @@ final class NodeRounds
         return areAllBroken || nowNs - ableAtNs >= behindTimeoutNs && leaderPresent.getAsBoolean();
     }
 
-    /** Go on to the next node; after the last of a round, not before a pause. */
+    /** Advances to the next node, and backs off after each full round. */
     void next(final long nowNs)
     {
         orderIndex = (orderIndex + 1) % order.length;
@@ -109,7 +109,7 @@ final class NodeRounds
         }
     }
 
-    /** What is held against each, for a person. */
+    /** Appends each node's failure to an error message. */
     void describe(final StringBuilder message)
     {
         for (int i = 0; i < endpoints.length; i++)

@@ -1,22 +1,22 @@
 package io.lockstep.client;
 
-/** Why a node cannot continue the event stream at the checkpoint. */
+/** The reason why a node cannot continue the event stream from the checkpoint. */
 enum NodeVerdict
 {
-    /** Not tried since the last event was delivered. */
+    /** The node has not failed since the last event was delivered. */
     NONE,
-    /** It does not answer, or was lost; says nothing about its recording. */
+    /** The node does not respond, or the connection was lost. The state of its recording is unknown. */
     UNREACHABLE,
-    /** Its recording reaches the checkpoint but is not active; the node is starting or stopping. */
+    /** The node's recording reaches the checkpoint but is inactive: the node is starting or stopping. */
     STOPPED,
-    /** Its recording ends before the checkpoint. */
+    /** The node's recording ends before the checkpoint. */
     BEHIND,
-    /** Its archive has no such recording from the checkpoint on, or will not replay it. */
+    /** The node's archive has no suitable recording from the checkpoint on, or rejects the replay. */
     REFUSED,
-    /** What it has after the checkpoint is not the next event. */
+    /** The node's data after the checkpoint is not the next event. */
     BROKEN;
 
-    /** Does it speak against the checkpoint, for as long as it lasts? */
+    /** Whether the node's recording contradicts the checkpoint, as opposed to being unavailable. */
     boolean isAgainst()
     {
         return BEHIND == this || REFUSED == this || BROKEN == this;

@@ -23,9 +23,9 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * Checks the arguments of commands on orders and encodes them into the conversation's next slot. Every field of the
- * block is written, so a slot can be used again. Each method returns the encoded length, message header included.
- * Single-threaded, allocation free.
+ * Validates and encodes order commands into the next slot of the {@link Conversation}. Every field is written, so slots
+ * can be reused. Each method returns the encoded length, including the message header. Allocation-free, not
+ * thread-safe.
  */
 final class OrderEncoder
 {
@@ -372,7 +372,9 @@ final class OrderEncoder
         return reference("orderId", orderId, field, clientOrderId);
     }
 
-    /** Returns whether something is named by its id, else by the client's id of it. */
+    /**
+     * Validates a reference to an order or list. Returns true if it is by the exchange's id, false if by the client's.
+     */
     private static boolean reference(
         final String idField, final long id, final String clientIdField, final CharSequence clientId)
     {

@@ -4,10 +4,10 @@ import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 
 /**
- * A new order list's fields: mutable, to be filled, sent by {@link ExchangeClient#newOrderList(OrderListRequest)} and
- * used again. Not thread-safe. Nothing is kept of it after the call.
+ * The fields for {@link ExchangeClient#newOrderList(OrderListRequest)}. A request is mutable, and is not retained after
+ * the call, so it can be reused. Setters return {@code this}. Not thread-safe.
  * <p>
- * Account, instrument and self-trade prevention are those of the list. Those of its orders are ignored.
+ * The list's account, instrument and self-trade prevention apply to all of its orders; their own values are ignored.
  */
 public final class OrderListRequest
 {
@@ -23,17 +23,13 @@ public final class OrderListRequest
     int secondTrailingDelta;
     int thirdTrailingDelta;
 
-    /** An empty request; see {@link #reset()}. */
+    /** Creates an empty request; see {@link #reset()}. */
     public OrderListRequest()
     {
         reset();
     }
 
-    /**
-     * Forget everything, also of the orders: OCO and the default self-trade prevention, all else not given.
-     *
-     * @return this.
-     */
+    /** Resets the list to OCO with the default self-trade prevention, and clears all other fields and the orders. */
     public OrderListRequest reset()
     {
         accountId = 0;
@@ -47,48 +43,28 @@ public final class OrderListRequest
         return trailingDeltas(0, 0, 0);
     }
 
-    /**
-     * Whose orders they are: 1 to 2^53 - 1.
-     *
-     * @param accountId to set.
-     * @return this.
-     */
+    /** Sets the account: 1 to 2^53 - 1. */
     public OrderListRequest accountId(final long accountId)
     {
         this.accountId = accountId;
         return this;
     }
 
-    /**
-     * What is traded: from 1.
-     *
-     * @param instrumentId to set.
-     * @return this.
-     */
+    /** Sets the instrument: 1 or greater. */
     public OrderListRequest instrumentId(final int instrumentId)
     {
         this.instrumentId = instrumentId;
         return this;
     }
 
-    /**
-     * How the orders depend on each other; OCO when not set.
-     *
-     * @param contingencyType to set.
-     * @return this.
-     */
+    /** Sets the list type. Default: OCO. */
     public OrderListRequest contingencyType(final ContingencyType contingencyType)
     {
         this.contingencyType = contingencyType;
         return this;
     }
 
-    /**
-     * What happens when the account would trade with itself; NULL_VAL is the exchange's default, EXPIRE_TAKER.
-     *
-     * @param selfTradePrevention to set.
-     * @return this.
-     */
+    /** Sets the self-trade prevention mode. The default, NULL_VAL, means the exchange's default: EXPIRE_TAKER. */
     public OrderListRequest selfTradePrevention(final SelfTradePrevention selfTradePrevention)
     {
         this.selfTradePrevention = selfTradePrevention;
@@ -96,10 +72,8 @@ public final class OrderListRequest
     }
 
     /**
-     * The client's id of the list: 1 to 36 of A-Z a-z 0-9 - _ . : / and of no other open list of the account.
-     *
-     * @param clientListId to set.
-     * @return this.
+     * Sets the client list id: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . : /}. It must be unique among the
+     * account's open lists.
      */
     public OrderListRequest clientListId(final CharSequence clientListId)
     {
@@ -108,10 +82,8 @@ public final class OrderListRequest
     }
 
     /**
-     * The first order, to be filled in. Of an OCO list it takes the profit: LIMIT_MAKER, TAKE_PROFIT or
-     * TAKE_PROFIT_LIMIT. Of an OTO or OTOCO list it is the working order: LIMIT or LIMIT_MAKER.
-     *
-     * @return the order.
+     * Returns the first order, for the caller to fill in. In an OCO it is the take-profit leg: LIMIT_MAKER, TAKE_PROFIT
+     * or TAKE_PROFIT_LIMIT. In an OTO or OTOCO it is the working order: LIMIT or LIMIT_MAKER.
      */
     public OrderRequest first()
     {
@@ -119,33 +91,24 @@ public final class OrderListRequest
     }
 
     /**
-     * The second order, to be filled in. Of an OCO list it stops the loss: STOP_LOSS or STOP_LOSS_LIMIT. Of an OTO list
-     * it is placed when the first is filled. Of an OTOCO list so are the second, which takes the profit, and the third.
-     *
-     * @return the order.
+     * Returns the second order, for the caller to fill in. In an OCO it is the stop-loss leg: STOP_LOSS or
+     * STOP_LOSS_LIMIT. In an OTO it is placed when the first order is filled. In an OTOCO it is the take-profit leg,
+     * placed together with the third order.
      */
     public OrderRequest second()
     {
         return second;
     }
 
-    /**
-     * The third order, to be filled in. Only an OTOCO list has one: it stops the loss.
-     *
-     * @return the order.
-     */
+    /** Returns the third order, for the caller to fill in. Only an OTOCO has one: the stop-loss leg. */
     public OrderRequest third()
     {
         return third;
     }
 
     /**
-     * Which stop orders of the list follow the price, as {@link ExchangeClient#newTrailingStop} does.
-     *
-     * @param first  basis points that the price must come back to trigger the first order; 0 when it does not follow.
-     * @param second the same for the second order.
-     * @param third  the same for the third order.
-     * @return this.
+     * Makes stop orders of the list trailing stops, as in {@link ExchangeClient#newTrailingStop}. Each argument is that
+     * order's trailing delta in basis points; 0 means that it does not trail.
      */
     public OrderListRequest trailingDeltas(final int first, final int second, final int third)
     {
@@ -155,19 +118,17 @@ public final class OrderListRequest
         return this;
     }
 
-    /** Whether the first release with order lists would know it. */
+    /** Whether this is an OCO without trailing stops, which fits the original NewOrderList message. */
     boolean isPlainPair()
     {
         return ContingencyType.OCO == contingencyType && 0 == (firstTrailingDelta | secondTrailingDelta);
     }
 
-    /** {@return how the orders depend on each other} */
     public ContingencyType contingencyType()
     {
         return contingencyType;
     }
 
-    /** {@return the client's id of the list} */
     public CharSequence clientListId()
     {
         return clientListId;

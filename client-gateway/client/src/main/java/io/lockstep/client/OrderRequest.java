@@ -7,15 +7,15 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * A new order's fields: mutable, to be filled, sent by {@link ExchangeClient#newOrder(OrderRequest)} and used again.
- * Not thread-safe. Nothing is kept of it after the call.
+ * The fields for {@link ExchangeClient#newOrder(OrderRequest)}. A request is mutable, and is not retained after the
+ * call, so it can be reused. Setters return {@code this}. Not thread-safe.
  * <p>
- * Prices and quantities are mantissas in the instrument's scales, amounts are minor units of the quote asset.
- * {@link #NULL_VALUE} means not given. The exchange, not this class, judges prices, quantities and combinations.
+ * Prices and quantities are mantissas at the instrument's scales, and amounts are minor units of the quote asset.
+ * {@link #NULL_VALUE} means absent. The exchange, not this class, validates prices, quantities and their combinations.
  */
 public final class OrderRequest
 {
-    /** An optional number that is not given. */
+    /** The value of an absent optional number. */
     public static final long NULL_VALUE = NewOrderEncoder.priceNullValue();
 
     long accountId;
@@ -32,17 +32,13 @@ public final class OrderRequest
     long expireTimeNs;
     CharSequence clientOrderId;
 
-    /** An empty request; see {@link #reset()}. */
+    /** Creates an empty request; see {@link #reset()}. */
     public OrderRequest()
     {
         reset();
     }
 
-    /**
-     * Forget everything: LIMIT, GTC and the default self-trade prevention, all else not given.
-     *
-     * @return this.
-     */
+    /** Resets the request to LIMIT, GTC and the default self-trade prevention, and clears all other fields. */
     public OrderRequest reset()
     {
         accountId = 0;
@@ -61,96 +57,56 @@ public final class OrderRequest
         return this;
     }
 
-    /**
-     * Whose order it is: 1 to 2^53 - 1.
-     *
-     * @param accountId to set.
-     * @return this.
-     */
+    /** Sets the account: 1 to 2^53 - 1. */
     public OrderRequest accountId(final long accountId)
     {
         this.accountId = accountId;
         return this;
     }
 
-    /**
-     * What is traded: from 1.
-     *
-     * @param instrumentId to set.
-     * @return this.
-     */
+    /** Sets the instrument: 1 or greater. */
     public OrderRequest instrumentId(final int instrumentId)
     {
         this.instrumentId = instrumentId;
         return this;
     }
 
-    /**
-     * BUY or SELL.
-     *
-     * @param side to set.
-     * @return this.
-     */
+    /** Sets the side: BUY or SELL. Required. */
     public OrderRequest side(final Side side)
     {
         this.side = side;
         return this;
     }
 
-    /**
-     * How it trades; LIMIT when not set.
-     *
-     * @param orderType to set.
-     * @return this.
-     */
+    /** Sets the order type. Default: LIMIT. */
     public OrderRequest orderType(final OrderType orderType)
     {
         this.orderType = orderType;
         return this;
     }
 
-    /**
-     * How long it stands; GTC when not set.
-     *
-     * @param timeInForce to set.
-     * @return this.
-     */
+    /** Sets the time in force. Default: GTC. */
     public OrderRequest timeInForce(final TimeInForce timeInForce)
     {
         this.timeInForce = timeInForce;
         return this;
     }
 
-    /**
-     * What happens when the account would trade with itself; NULL_VAL is the exchange's default, EXPIRE_TAKER.
-     *
-     * @param selfTradePrevention to set.
-     * @return this.
-     */
+    /** Sets the self-trade prevention mode. The default, NULL_VAL, means the exchange's default: EXPIRE_TAKER. */
     public OrderRequest selfTradePrevention(final SelfTradePrevention selfTradePrevention)
     {
         this.selfTradePrevention = selfTradePrevention;
         return this;
     }
 
-    /**
-     * Limit price, mantissa; not given for MARKET.
-     *
-     * @param price to set.
-     * @return this.
-     */
+    /** Sets the limit price, as a mantissa. Omit it for a MARKET order. */
     public OrderRequest price(final long price)
     {
         this.price = price;
         return this;
     }
 
-    /**
-     * Base quantity, mantissa; not given for a MARKET order by quote quantity.
-     *
-     * @param quantity to set.
-     * @return this.
-     */
+    /** Sets the base quantity, as a mantissa. Omit it for a MARKET order by quote quantity. */
     public OrderRequest quantity(final long quantity)
     {
         this.quantity = quantity;
@@ -158,10 +114,7 @@ public final class OrderRequest
     }
 
     /**
-     * MARKET only: quote amount to spend or to receive; with a quantity, a cap on the total.
-     *
-     * @param quoteQuantity to set.
-     * @return this.
+     * For MARKET orders only: sets the quote amount to spend or receive. Together with a quantity, it caps the total.
      */
     public OrderRequest quoteQuantity(final long quoteQuantity)
     {
@@ -169,36 +122,21 @@ public final class OrderRequest
         return this;
     }
 
-    /**
-     * Trigger price of a stop order, mantissa.
-     *
-     * @param stopPrice to set.
-     * @return this.
-     */
+    /** Sets the trigger price of a stop order, as a mantissa. */
     public OrderRequest stopPrice(final long stopPrice)
     {
         this.stopPrice = stopPrice;
         return this;
     }
 
-    /**
-     * Visible part of an iceberg order, mantissa.
-     *
-     * @param displayQuantity to set.
-     * @return this.
-     */
+    /** Sets the displayed quantity of an iceberg order, as a mantissa. */
     public OrderRequest displayQuantity(final long displayQuantity)
     {
         this.displayQuantity = displayQuantity;
         return this;
     }
 
-    /**
-     * GTD only: when it expires, nanoseconds since the epoch.
-     *
-     * @param expireTimeNs to set.
-     * @return this.
-     */
+    /** For GTD orders only: sets the expiry time, in nanoseconds since the epoch. */
     public OrderRequest expireTimeNs(final long expireTimeNs)
     {
         this.expireTimeNs = expireTimeNs;
@@ -206,10 +144,8 @@ public final class OrderRequest
     }
 
     /**
-     * The client's id of it: 1 to 36 of A-Z a-z 0-9 - _ . : / and unique per account. It makes sending it again safe.
-     *
-     * @param clientOrderId to set.
-     * @return this.
+     * Sets the client order id: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . : /}, unique per account. It makes the
+     * order idempotent.
      */
     public OrderRequest clientOrderId(final CharSequence clientOrderId)
     {
@@ -217,79 +153,73 @@ public final class OrderRequest
         return this;
     }
 
-    /** {@return whose order it is} */
     public long accountId()
     {
         return accountId;
     }
 
-    /** {@return what is traded} */
     public int instrumentId()
     {
         return instrumentId;
     }
 
-    /** {@return BUY or SELL} */
     public Side side()
     {
         return side;
     }
 
-    /** {@return how it trades} */
     public OrderType orderType()
     {
         return orderType;
     }
 
-    /** {@return how long it stands} */
     public TimeInForce timeInForce()
     {
         return timeInForce;
     }
 
-    /** {@return what happens when the account would trade with itself; NULL_VAL for the exchange's default} */
+    /** {@return the self-trade prevention mode; NULL_VAL for the exchange's default} */
     public SelfTradePrevention selfTradePrevention()
     {
         return selfTradePrevention;
     }
 
-    /** {@return limit price, or {@link #NULL_VALUE}} */
+    /** {@return the limit price, or {@link #NULL_VALUE}} */
     public long price()
     {
         return price;
     }
 
-    /** {@return base quantity, or {@link #NULL_VALUE}} */
+    /** {@return the base quantity, or {@link #NULL_VALUE}} */
     public long quantity()
     {
         return quantity;
     }
 
-    /** {@return quote amount, or {@link #NULL_VALUE}} */
+    /** {@return the quote amount, or {@link #NULL_VALUE}} */
     public long quoteQuantity()
     {
         return quoteQuantity;
     }
 
-    /** {@return trigger price, or {@link #NULL_VALUE}} */
+    /** {@return the trigger price, or {@link #NULL_VALUE}} */
     public long stopPrice()
     {
         return stopPrice;
     }
 
-    /** {@return visible part of an iceberg order, or {@link #NULL_VALUE}} */
+    /** {@return the displayed quantity of an iceberg order, or {@link #NULL_VALUE}} */
     public long displayQuantity()
     {
         return displayQuantity;
     }
 
-    /** {@return when it expires, or {@link #NULL_VALUE}} */
+    /** {@return the expiry time, or {@link #NULL_VALUE}} */
     public long expireTimeNs()
     {
         return expireTimeNs;
     }
 
-    /** {@return the client's id of it} */
     public CharSequence clientOrderId()
     {
         return clientOrderId;

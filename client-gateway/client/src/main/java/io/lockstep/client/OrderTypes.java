@@ -4,50 +4,34 @@ import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 
-/**
- * What the type of an order says about it. Events leave this out, and all who read them need it.
- */
+/** The properties that follow from an order's type. Events omit them, so every consumer derives them here. */
 public final class OrderTypes
 {
     private OrderTypes()
     {
     }
 
-    /**
-     * Status of an order that was just accepted.
-     *
-     * @param orderType of the order.
-     * @return PENDING_TRIGGER for an order that waits for its stop price, else NEW.
-     */
+    /** Returns the status of a newly accepted order: PENDING_TRIGGER for a stop order, otherwise NEW. */
     public static OrderStatus acceptedStatus(final OrderType orderType)
     {
         return isConditional(orderType) ? OrderStatus.PENDING_TRIGGER : OrderStatus.NEW;
     }
 
-    /**
-     * Whether orders of a type wait for a stop price before they trade.
-     *
-     * @param orderType of an order.
-     * @return true for stop loss and take profit orders.
-     */
+    /** Returns true for the stop-loss and take-profit types, which wait for a stop price before they trade. */
     public static boolean isConditional(final OrderType orderType)
     {
         return null != risingSide(orderType);
     }
 
     /**
-     * Whether an order waits for the last price to rise to its stop price, else to fall to it.
-     *
-     * @param orderType of a conditional order.
-     * @param side      of the order.
-     * @return true for a rise.
+     * Returns true if a conditional order triggers when the last price rises to its stop price, false if when it falls.
      */
     public static boolean isRising(final OrderType orderType, final Side side)
     {
         return risingSide(orderType) == side;
     }
 
-    /** The side whose orders wait for a rise. There is no default, so that a type that is added here must say it. */
+    /** The side that triggers on a rising price, or null. No default case, so that a new type fails to compile. */
     private static Side risingSide(final OrderType orderType)
     {
         return switch (orderType)

@@ -5,12 +5,12 @@ import org.agrona.collections.Long2LongHashMap;
 import java.util.Arrays;
 
 /**
- * How far an account's orders have gone on past its oldest one that is not answered. The exchange knows a repeated
- * order among the account's open ones and a bounded number of those that closed last; sent again after more than that
- * were closed, it is refused as stale, and nobody can tell whether it was placed before. So an account whose oldest
- * unanswered command is a window's length back has to wait for it. So has one that waits for the answer to a command
- * which, sent again, would undo later ones. Indexed by the slots of {@link PendingCommands}; O(1) and allocation free.
- * Single-threaded.
+ * Limits how far each account's orders may run ahead of its oldest command without a response. The exchange
+ * deduplicates orders against the open ones and a bounded set of recently closed ones. A resend from beyond that set is
+ * rejected as stale, and its outcome stays unknown. An account is also blocked while it has an exclusive command in
+ * flight, whose resend could undo later ones.
+ * <p>
+ * Indexed by the slots of {@link PendingCommands}. Constant time, allocation-free, not thread-safe.
  */
 final class OrderWindows
 {
@@ -53,7 +53,7 @@ final class OrderWindows
         }
     }
 
-    /** Must this account wait for an earlier command? */
+    /** Whether the account must wait for the response to an earlier command. */
     boolean isFull(final long accountId)
     {
         final int index = (int)indexByAccountId.get(accountId);
@@ -61,7 +61,9 @@ final class OrderWindows
             (aloneCounts[index] > 0 || nextSeqs[index] - seqs[heads[index]] >= windowLength);
     }
 
-    /** A command of the account was sent from a slot: it may close an order, or must be answered before the next. */
+    /**
+     * Records a sent command that may close an order, or that is exclusive: no other may follow before its response.
+     */
     void add(final int slot, final long accountId, final boolean isAlone)
     {
         int index = (int)indexByAccountId.get(accountId);
@@ -91,7 +93,7 @@ final class OrderWindows
         }
     }
 
-    /** The slot is free again; nothing happens when it held no such command. */
+    /** Removes a slot's command. Does nothing if the command was in no window. */
     void remove(final int slot)
     {
         final int index = accountIndices[slot];

@@ -7,15 +7,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.Arrays;
 
 /**
- * Commands that wait for their answer, encoded as they were sent, in the order they were first sent. A table of fixed
- * slots with a doubly linked list through it: adding, finding and removing cost O(1), at any place, and allocate
- * nothing. Single-threaded.
+ * The encoded commands that await a response, in the order of their first send. They lie in fixed slots, threaded on a
+ * doubly linked list, so add, find and remove take constant time and do not allocate. Not thread-safe.
  */
 final class PendingCommands
 {
-    /** No slot. */
     static final int NULL_SLOT = -1;
-    /** The longest command fits, with its idempotency key and its attribution. */
+    /** Fits the longest command with its idempotency and audit envelopes. */
     static final int SLOT_LENGTH = 576;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -40,7 +38,7 @@ final class PendingCommands
     PendingCommands(final int capacity, final int orderWindow)
     {
         this.capacity = capacity;
-        // One slot more than may be pending, so that there is always one to encode into.
+        // One spare slot, so that the next command can always be encoded.
         final int slots = capacity + 1;
         commands = new UnsafeBuffer(new byte[slots * SLOT_LENGTH]);
         correlationIds = new long[slots];
@@ -70,7 +68,7 @@ final class PendingCommands
         return size == capacity;
     }
 
-    /** Must orders of this account wait, because an earlier command could not safely be sent again after one more? */
+    /** Whether the account must wait, because one more command would make the resend of an earlier one unsafe. */
     boolean isOrderWindowFull(final long accountId)
     {
         return orderWindows.isFull(accountId);
@@ -93,10 +91,10 @@ final class PendingCommands
     }
 
     /**
-     * A command was sent from the free slot.
+     * Records that the command in the free slot was sent.
      *
-     * @param orderAccountId whose order it may close, or 0.
-     * @param isAlone        whether no other command of that account may follow before it is answered.
+     * @param orderAccountId the account whose order window applies, or 0 for none.
+     * @param isAlone whether the account's further commands must wait for this one's response.
      */
     void add(
         final long correlationId,
@@ -173,9 +171,8 @@ final class PendingCommands
     }
 
     /**
-     * Take the outer envelope off a command that the exchange has not looked at.
-     *
-     * @return false when the outer message has another template, because that was done before.
+     * Strips the outer envelope from a command that the exchange has not processed. Returns false if the outer message
+     * has another template, because the envelope was already removed.
      */
     boolean removeEnvelope(final int slot, final int templateId)
     {
@@ -192,7 +189,7 @@ final class PendingCommands
         return true;
     }
 
-    /** The oldest by first sending. */
+    /** The slot of the command that was first sent earliest, or {@link #NULL_SLOT}. */
     int head()
     {
         return head;
@@ -233,20 +230,20 @@ final class PendingCommands
         return resendAtNs[slot];
     }
 
-    /** Sent again: the wait before the next time doubles, up to eightfold. */
+    /** Records a resend. The interval to the next one doubles, up to eightfold. */
     void onResent(final int slot, final long nowNs, final long resendIntervalNs)
     {
         resendAtNs[slot] = nowNs + (resendIntervalNs << Math.min(sendCounts[slot], 3));
         sendCounts[slot]++;
     }
 
-    /** Start to send everything again from the oldest on. */
+    /** Starts resending all commands, oldest first. */
     void resendAll()
     {
         resendCursor = head;
     }
 
-    /** The next to be sent again, or {@link #NULL_SLOT}; it keeps its place when others are answered. */
+    /** The next slot to resend, or {@link #NULL_SLOT}. It stays valid when commands are removed. */
     int resendCursor()
     {
         return resendCursor;

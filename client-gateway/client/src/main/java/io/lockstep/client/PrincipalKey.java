@@ -13,13 +13,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Who connects, and the secret that proves it: for cluster sessions and for archives. The credentials are the
- * principal's id in ASCII; the answer to a challenge is HMAC-SHA256 of the nonce under the secret. The secret itself
- * is never sent. Immutable, safe for use by any thread.
+ * A principal's credentials for cluster sessions and archives. Authentication is challenge-response: the client sends
+ * the principal id in ASCII, then the HMAC-SHA256 of the server's nonce. The secret is never sent. Immutable and
+ * thread-safe.
  */
 public final class PrincipalKey implements CredentialsSupplier
 {
-    /** Length of a secret, bytes. */
+    /** The length of a secret in bytes. */
     public static final int SECRET_LENGTH = 32;
     private static final String ALGORITHM = "HmacSHA256";
 
@@ -28,10 +28,10 @@ public final class PrincipalKey implements CredentialsSupplier
     private final SecretKeySpec secret;
 
     /**
-     * A key held in memory.
+     * Creates a key.
      *
-     * @param principalId 1 to 64 printable ASCII characters, no blank, colon or semicolon.
-     * @param secret      of {@value #SECRET_LENGTH} bytes; copied.
+     * @param principalId 1 to 64 printable ASCII characters, without space, colon or semicolon.
+     * @param secret {@value #SECRET_LENGTH} bytes, which are copied.
      */
     public PrincipalKey(final String principalId, final byte[] secret)
     {
@@ -51,14 +51,11 @@ public final class PrincipalKey implements CredentialsSupplier
     }
 
     /**
-     * Read a key file: one line {@code <principalId>:<base64 of the secret>}, in UTF-8 or UTF-16. Empty lines and
+     * Reads a key file: one line {@code <principalId>:<base64 of the secret>}, in UTF-8 or UTF-16. Empty lines and
      * lines that start with {@code #} are skipped.
      *
-     * @param keyFile to read.
-     * @return the key.
-     * @throws IllegalArgumentException when the file does not hold exactly one key; the message names the file and the
-     *                                  rule, never the secret.
-     * @throws UncheckedIOException     when it cannot be read.
+     * @throws IllegalArgumentException unless the file holds exactly one key. The message never contains the secret.
+     * @throws UncheckedIOException if the file cannot be read.
      */
     public static PrincipalKey read(final Path keyFile)
     {
@@ -111,23 +108,16 @@ public final class PrincipalKey implements CredentialsSupplier
         return new PrincipalKey(principalId, secret);
     }
 
-    /**
-     * Whose key it is.
-     *
-     * @return the principal's id.
-     */
     public String principalId()
     {
         return principalId;
     }
 
-    /** {@inheritDoc} */
     public byte[] encodedCredentials()
     {
         return encodedPrincipalId.clone();
     }
 
-    /** {@inheritDoc} */
     public byte[] onChallenge(final byte[] encodedChallenge)
     {
         try
@@ -142,7 +132,6 @@ public final class PrincipalKey implements CredentialsSupplier
         }
     }
 
-    /** {@inheritDoc} */
     public String toString()
     {
         return "PrincipalKey{principalId=" + principalId + '}';

@@ -5,12 +5,11 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * An order to end and the order to take its place: mutable, to be filled, sent by
- * {@link ExchangeClient#replaceOrder(ReplaceRequest)} and used again. Not thread-safe. Nothing is kept of it after the
- * call.
+ * The order to cancel and its replacement, for {@link ExchangeClient#replaceOrder(ReplaceRequest)}. A request is
+ * mutable, and is not retained after the call, so it can be reused. Setters return {@code this}. Not thread-safe.
  * <p>
- * The new order is on the side of the old one and begins unfilled. Prices and quantities are mantissas in the
- * instrument's scales. The exchange, not this class, judges prices, quantities and combinations.
+ * The new order has the old one's side, and starts unfilled. Prices and quantities are mantissas at the instrument's
+ * scales. The exchange, not this class, validates prices, quantities and their combinations.
  */
 public final class ReplaceRequest
 {
@@ -25,17 +24,13 @@ public final class ReplaceRequest
     long quantity;
     CharSequence clientOrderId;
 
-    /** An empty request; see {@link #reset()}. */
+    /** Creates an empty request; see {@link #reset()}. */
     public ReplaceRequest()
     {
         reset();
     }
 
-    /**
-     * Forget everything: LIMIT, GTC and the default self-trade prevention, all else not given.
-     *
-     * @return this.
-     */
+    /** Resets the request to LIMIT, GTC and the default self-trade prevention, and clears all other fields. */
     public ReplaceRequest reset()
     {
         accountId = 0;
@@ -52,11 +47,8 @@ public final class ReplaceRequest
     }
 
     /**
-     * Take account, instrument and all terms of the new order from a request that would place it alone. Only what a
-     * replacement can have is taken.
-     *
-     * @param order to take them from.
-     * @return this.
+     * Copies the account, the instrument and the new order's terms from an order request. Fields that a replacement
+     * cannot have are ignored.
      */
     public ReplaceRequest order(final OrderRequest order)
     {
@@ -71,108 +63,63 @@ public final class ReplaceRequest
         return this;
     }
 
-    /**
-     * Whose orders they are: 1 to 2^53 - 1.
-     *
-     * @param accountId to set.
-     * @return this.
-     */
+    /** Sets the account: 1 to 2^53 - 1. */
     public ReplaceRequest accountId(final long accountId)
     {
         this.accountId = accountId;
         return this;
     }
 
-    /**
-     * What is traded: from 1.
-     *
-     * @param instrumentId to set.
-     * @return this.
-     */
+    /** Sets the instrument: 1 or greater. */
     public ReplaceRequest instrumentId(final int instrumentId)
     {
         this.instrumentId = instrumentId;
         return this;
     }
 
-    /**
-     * The order to end; {@link ExchangeClient#NULL_ID} or 0 to go by its client order id.
-     *
-     * @param orderId to set.
-     * @return this.
-     */
+    /** Sets the order to cancel; {@link ExchangeClient#NULL_ID} or 0 to use its client order id. */
     public ReplaceRequest orderId(final long orderId)
     {
         this.orderId = orderId;
         return this;
     }
 
-    /**
-     * Client order id of the order to end; may be null when the order id is given.
-     *
-     * @param origClientOrderId to set.
-     * @return this.
-     */
+    /** Sets the client order id of the order to cancel. It may be null if the order id is given. */
     public ReplaceRequest origClientOrderId(final CharSequence origClientOrderId)
     {
         this.origClientOrderId = origClientOrderId;
         return this;
     }
 
-    /**
-     * How the new order trades, LIMIT or LIMIT_MAKER; LIMIT when not set.
-     *
-     * @param orderType to set.
-     * @return this.
-     */
+    /** Sets the new order's type: LIMIT or LIMIT_MAKER. Default: LIMIT. */
     public ReplaceRequest orderType(final OrderType orderType)
     {
         this.orderType = orderType;
         return this;
     }
 
-    /**
-     * How long the new order stands, GTC, IOC or FOK; GTC when not set.
-     *
-     * @param timeInForce to set.
-     * @return this.
-     */
+    /** Sets the new order's time in force: GTC, IOC or FOK. Default: GTC. */
     public ReplaceRequest timeInForce(final TimeInForce timeInForce)
     {
         this.timeInForce = timeInForce;
         return this;
     }
 
-    /**
-     * What happens when the account would trade with itself; NULL_VAL is the exchange's default, EXPIRE_TAKER.
-     *
-     * @param selfTradePrevention to set.
-     * @return this.
-     */
+    /** Sets the self-trade prevention mode. The default, NULL_VAL, means the exchange's default: EXPIRE_TAKER. */
     public ReplaceRequest selfTradePrevention(final SelfTradePrevention selfTradePrevention)
     {
         this.selfTradePrevention = selfTradePrevention;
         return this;
     }
 
-    /**
-     * Limit price of the new order, mantissa.
-     *
-     * @param price to set.
-     * @return this.
-     */
+    /** Sets the new order's limit price, as a mantissa. */
     public ReplaceRequest price(final long price)
     {
         this.price = price;
         return this;
     }
 
-    /**
-     * Base quantity of the new order, mantissa.
-     *
-     * @param quantity to set.
-     * @return this.
-     */
+    /** Sets the new order's base quantity, as a mantissa. */
     public ReplaceRequest quantity(final long quantity)
     {
         this.quantity = quantity;
@@ -180,11 +127,8 @@ public final class ReplaceRequest
     }
 
     /**
-     * The client's id of the new order: 1 to 36 of A-Z a-z 0-9 - _ . : / and unique per account. It makes sending it
-     * again safe.
-     *
-     * @param clientOrderId to set.
-     * @return this.
+     * Sets the new order's client order id: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . : /}, unique per account. It
+     * makes the command idempotent.
      */
     public ReplaceRequest clientOrderId(final CharSequence clientOrderId)
     {

@@ -7,25 +7,23 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The idempotency key of a request that a program forwards for its own users. The exchange gives all commands with
- * one key the verdict of the first, also when they come from different processes.
+ * The idempotency key of a request that a program, such as a gateway, forwards for its users. All commands with the
+ * same key get the result of the first, even if they come from different processes.
  *
- * @param high               64 bits of a digest of the request.
- * @param low                64 more.
- * @param requestTimeNs      when the request was made, nanoseconds since the epoch. It is the same in every copy.
- * @param clientOrderIdReuse the rule for the client order ids of this request.
+ * @param high the first 64 bits of the request's digest.
+ * @param low the next 64 bits.
+ * @param requestTimeNs the epoch time of the original request; the same in every retry.
+ * @param clientOrderIdReuse the rule for reused client order ids in this request.
  */
 public record RequestKey(long high, long low, long requestTimeNs, ClientOrderIdReuse clientOrderIdReuse)
 {
     private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(RequestKey::sha256);
 
     /**
-     * The key of a request that consists of some parts.
+     * Derives a key from the SHA-256 digest of a request's parts.
      *
-     * @param requestTimeNs      when the request was made, nanoseconds since the epoch.
-     * @param clientOrderIdReuse the rule for its client order ids.
-     * @param parts              that are equal in all copies, and differ in any other request.
-     * @return the key.
+     * @param requestTimeNs the epoch time of the original request.
+     * @param parts must be equal in all retries, and differ for any other request.
      */
     public static RequestKey of(
         final long requestTimeNs, final ClientOrderIdReuse clientOrderIdReuse, final byte[]... parts)
@@ -33,7 +31,7 @@ public record RequestKey(long high, long low, long requestTimeNs, ClientOrderIdR
         final MessageDigest digest = SHA_256.get();
         for (final byte[] part : parts)
         {
-            // With its length, so that bytes cannot move from one part to the next.
+            // Prefix each part with its length, so that different splits of the same bytes have different digests.
             for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE)
             {
                 digest.update((byte)(part.length >>> shift));

@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  */
 final class RequestKeyEncoder
 {
-    /** Bytes of the envelope before a command. */
+    /** The envelope's length in bytes. */
     static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + IdempotentCommandEncoder.BLOCK_LENGTH;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -32,7 +32,7 @@ final class RequestKeyEncoder
         key = null;
     }
 
-    /** Bytes before the next command: none when it has no key. */
+    /** The length of the next command's envelope; 0 if the command has no key. */
     int length()
     {
         return null == key ? 0 : LENGTH;

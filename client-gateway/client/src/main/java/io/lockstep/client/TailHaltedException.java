@@ -1,19 +1,15 @@
 package io.lockstep.client;
 
 /**
- * No node can continue the event stream after the checkpoint: all of them disagree with it at the same place, or all
- * are behind it. Committed data was lost or damaged, or the checkpoint is of another chain. Nothing may be skipped; a
- * person has to look.
+ * Thrown when no node can continue the event stream after the checkpoint: all diverge from it at the same position, or
+ * all are behind it. Either committed data was lost or corrupted, or the checkpoint belongs to another chain. No event
+ * may be skipped, so an operator must investigate.
  */
 public final class TailHaltedException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Halt for a reason.
-     *
-     * @param message that says what each node answered.
-     */
+    /** Creates the exception with a message that lists each node's failure. */
     public TailHaltedException(final String message)
     {
         super(message);

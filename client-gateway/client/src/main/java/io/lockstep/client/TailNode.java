@@ -12,9 +12,9 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.NoOpLock;
 
 /**
- * One attempt to continue the stream from one node: connects to its archive, finds the recording, has it replayed from
- * the checkpoint on, and watches that it does not stall. Never blocks. When the node will not do,
- * {@link NodeLeftException} says why. Single-threaded.
+ * One attempt to continue the event stream from one node. It connects to the node's archive, finds the recording,
+ * starts a replay at the checkpoint, and watches it for stalls. It never blocks, and throws {@link NodeLeftException}
+ * when the node is unusable. Not thread-safe.
  */
 final class TailNode implements AutoCloseable
 {
@@ -80,7 +80,7 @@ final class TailNode implements AutoCloseable
             .credentialsSupplier(key));
     }
 
-    /** Is the replay running? Then {@link #image()} has it. */
+    /** Whether the replay is running, so that {@link #image()} is available. */
     boolean isFollowing()
     {
         return Step.FOLLOW == step;
@@ -91,7 +91,7 @@ final class TailNode implements AutoCloseable
         return image;
     }
 
-    /** Advance towards following. */
+    /** Advances the steps that lead up to the replay. */
     int poll(final long nowNs)
     {
         if (nowNs - stepDeadlineNs > 0)
@@ -134,10 +134,10 @@ final class TailNode implements AutoCloseable
     }
 
     /**
-     * Watch a replay that runs: its end, an error, a stall.
+     * Checks a running replay for its end, an error or a stall.
      *
-     * @param position of the stream up to which events were delivered.
-     * @param received events in this duty cycle.
+     * @param position the stream position up to which events were delivered.
+     * @param received the number of events in this duty cycle.
      */
     int pollFollowing(final long nowNs, final long position, final int received)
     {
@@ -183,7 +183,7 @@ final class TailNode implements AutoCloseable
             {
                 throw new NodeLeftException(NodeVerdict.STOPPED, "the recording is not active any more");
             }
-            // There is more than was received: it may just be on its way, so it gets one timeout's time.
+            // The recording is ahead of the replay. The data may be in flight, so allow one more timeout.
             isStallKnown = answer > position;
             stallDeadlineNs = nowNs + context.stallTimeoutNs();
             if (!isStallKnown)
@@ -300,7 +300,7 @@ final class TailNode implements AutoCloseable
     {
         if (NULL_ID == subscriptionId)
         {
-            // Without rejoin an image that is lost ends the stream, instead of going on behind a gap.
+            // With rejoin=false, a lost image ends the stream instead of resuming after a gap.
             subscriptionId = aeron.asyncAddSubscription(
                 "aeron:udp?endpoint=" + context.responseHost() + ":0|rejoin=false", EventStream.STREAM_ID);
         }
@@ -341,7 +341,7 @@ final class TailNode implements AutoCloseable
 
     private int pollImage(final long nowNs)
     {
-        // The low half of the replay session id is the Aeron session id of its publication.
+        // The low 32 bits of the replay session id are the Aeron session id of the replay's publication.
         image = subscription.imageBySessionId((int)answer);
         if (null == image)
         {
@@ -394,7 +394,7 @@ final class TailNode implements AutoCloseable
         else if (NULL_ID == recordingId || AeronArchive.NULL_POSITION == recordingStop ||
             AeronArchive.NULL_POSITION != candidateStopPosition && recordingStop > candidateStopPosition)
         {
-            // The active one, else the one that reaches furthest.
+            // Prefer the active recording, else the one with the highest stop position.
             recordingId = id;
             candidateStopPosition = recordingStop;
         }
@@ -408,7 +408,6 @@ final class TailNode implements AutoCloseable
         stepDeadlineNs = nowNs + context.nodeTimeoutNs();
     }
 
-    /** {@inheritDoc} */
     public void close()
     {
         CloseHelper.quietCloseAll(asyncConnect, subscription, archive);

@@ -1,8 +1,8 @@
 package io.lockstep.client;
 
 /**
- * Money from one account to another: mutable, to be filled, sent by {@link ExchangeClient#transfer(TransferRequest)}
- * and used again. Not thread-safe. Nothing is kept of it after the call.
+ * The fields for {@link ExchangeClient#transfer(TransferRequest)}. A request is mutable, and is not retained after the
+ * call, so it can be reused. Setters return {@code this}. Not thread-safe.
  */
 public final class TransferRequest
 {
@@ -13,53 +13,33 @@ public final class TransferRequest
     CharSequence transferId;
     long requestTimeNs = ExchangeCommands.NOW;
 
-    /** An empty request. */
+    /** Creates an empty request. */
     public TransferRequest()
     {
     }
 
-    /**
-     * Who pays: 1 to 2^53 - 1.
-     *
-     * @param accountId to set.
-     * @return this.
-     */
+    /** Sets the account to debit: 1 to 2^53 - 1. */
     public TransferRequest accountId(final long accountId)
     {
         this.accountId = accountId;
         return this;
     }
 
-    /**
-     * Who receives: 1 to 2^53 - 1.
-     *
-     * @param toAccountId to set.
-     * @return this.
-     */
+    /** Sets the account to credit: 1 to 2^53 - 1. */
     public TransferRequest toAccountId(final long toAccountId)
     {
         this.toAccountId = toAccountId;
         return this;
     }
 
-    /**
-     * What is moved: from 1.
-     *
-     * @param assetId to set.
-     * @return this.
-     */
+    /** Sets the asset: 1 or greater. */
     public TransferRequest assetId(final int assetId)
     {
         this.assetId = assetId;
         return this;
     }
 
-    /**
-     * How much, minor units of the asset.
-     *
-     * @param amount to set.
-     * @return this.
-     */
+    /** Sets the amount, in minor units of the asset. */
     public TransferRequest amount(final long amount)
     {
         this.amount = amount;
@@ -67,10 +47,8 @@ public final class TransferRequest
     }
 
     /**
-     * Unique over all money commands of the payer: 1 to 36 of A-Z a-z 0-9 - _ . : / It makes sending it again safe.
-     *
-     * @param transferId to set.
-     * @return this.
+     * Sets the transfer id: 1 to 36 characters of {@code A-Z a-z 0-9 - _ . : /}, unique across the payer's money
+     * commands. It makes the transfer idempotent.
      */
     public TransferRequest transferId(final CharSequence transferId)
     {
@@ -79,11 +57,8 @@ public final class TransferRequest
     }
 
     /**
-     * When the transfer was first asked for, nanoseconds since the epoch, or {@link ExchangeCommands#NOW}, as it is
-     * unless set. What is repeated after seven days is refused as stale by this time, and by it alone.
-     *
-     * @param requestTimeNs to set.
-     * @return this.
+     * Sets the epoch time of the first attempt. Default: {@link ExchangeCommands#NOW}. Transfer ids are deduplicated
+     * for seven days; after that, only this time lets the exchange reject a retry as stale.
      */
     public TransferRequest requestTimeNs(final long requestTimeNs)
     {

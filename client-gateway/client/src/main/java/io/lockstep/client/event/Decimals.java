@@ -2,23 +2,17 @@ package io.lockstep.client.event;
 
 import java.util.stream.LongStream;
 
-/**
- * Minor units as decimal strings, without floating point. Stateless.
- */
+/** Formats amounts in minor units as decimal strings, without floating point. Stateless. */
 public final class Decimals
 {
-    /** Minor units of one, by scale. */
+    /** Powers of ten, indexed by scale. */
     private static final long[] UNITS = LongStream.iterate(1, (unit) -> unit * 10).limit(19).toArray();
 
     private Decimals()
     {
     }
 
-    /**
-     * @param out   gets the text.
-     * @param value minor units.
-     * @param scale decimals, 0 to 18; all are written.
-     */
+    /** Appends a value in minor units with exactly {@code scale} decimal places, 0 to 18. */
     public static void append(final StringBuilder out, final long value, final int scale)
     {
         if (0 == scale)
@@ -41,11 +35,7 @@ public final class Decimals
         out.append(fraction);
     }
 
-    /**
-     * @param value minor units.
-     * @param scale decimals, 0 to 18; all are written.
-     * @return the text.
-     */
+    /** Formats a value in minor units with exactly {@code scale} decimal places, 0 to 18. */
     public static String format(final long value, final int scale)
     {
         final StringBuilder out = new StringBuilder(24);

@@ -29,8 +29,8 @@ import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * The decoders of the event protocol over one event at a time. Single-threaded; what a getter returns is good until the
- * next {@link #wrap}.
+ * A flyweight over one event, with an accessor for each event type's SBE decoder. Call the accessor that matches {@link
+ * #templateId()}. A decoder is valid until the next {@link #wrap}. Not thread-safe.
  */
 public final class EventView
 {
@@ -63,11 +63,7 @@ public final class EventView
     private DirectBuffer buffer;
     private int offset;
 
-    /**
-     * @param source      that holds the event.
-     * @param eventOffset of its SBE message header.
-     * @return this.
-     */
+    /** Wraps the event whose SBE message header is at {@code eventOffset}, and returns this view. */
     public EventView wrap(final DirectBuffer source, final int eventOffset)
     {
         buffer = source;
@@ -77,17 +73,13 @@ public final class EventView
         return this;
     }
 
-    /**
-     * @return which message it is.
-     */
+    /** Returns the SBE template id, which identifies the event's type. */
     public int templateId()
     {
         return messageHeader.templateId();
     }
 
-    /**
-     * @return whether this version knows what the event says; if not, nothing may be concluded from it.
-     */
+    /** Returns true if this version knows the event's schema and template. */
     public boolean isKnown()
     {
         return GenesisRecordedDecoder.SCHEMA_ID == messageHeader.schemaId() && switch (messageHeader.templateId())
@@ -108,10 +100,9 @@ public final class EventView
     }
 
     /**
-     * What is not known cannot be skipped: it may move money.
+     * Returns this view if the event is known. An unknown event may move money, so it must not be skipped.
      *
-     * @return this.
-     * @throws UnknownEventException when the event is not known to this version.
+     * @throws UnknownEventException if this version does not know the event.
      */
     public EventView requireKnown()
     {
@@ -124,201 +115,127 @@ public final class EventView
         return this;
     }
 
-    /**
-     * @return the part that every event has.
-     */
+    /** Returns the header that all events share. */
     public EventHeaderDecoder header()
     {
         return eventHeader;
     }
 
-    /**
-     * @return the event as GenesisRecorded.
-     */
     public GenesisRecordedDecoder genesis()
     {
         return genesis.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as AssetCreated.
-     */
     public AssetCreatedDecoder asset()
     {
         return asset.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as InstrumentCreated.
-     */
     public InstrumentCreatedDecoder instrument()
     {
         return instrument.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as AccountCreated.
-     */
     public AccountCreatedDecoder account()
     {
         return account.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as AccountChanged.
-     */
     public AccountChangedDecoder accountChanged()
     {
         return accountChanged.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as InstrumentStatusChanged.
-     */
     public InstrumentStatusChangedDecoder instrumentStatus()
     {
         return instrumentStatus.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as FeesChanged.
-     */
     public FeesChangedDecoder fees()
     {
         return fees.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as BalanceChanged.
-     */
     public BalanceChangedDecoder balance()
     {
         return balance.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderAccepted.
-     */
     public OrderAcceptedDecoder accepted()
     {
         return accepted.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderTriggered.
-     */
     public OrderTriggeredDecoder triggered()
     {
         return triggered.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderListCreated.
-     */
     public OrderListCreatedDecoder orderList()
     {
         return orderList.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderPending.
-     */
     public OrderPendingDecoder pending()
     {
         return pending.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderFollowing.
-     */
     public OrderFollowingDecoder following()
     {
         return following.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderHoldRaised.
-     */
     public OrderHoldRaisedDecoder holdRaised()
     {
         return holdRaised.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderMoved.
-     */
     public OrderMovedDecoder moved()
     {
         return moved.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderReduced.
-     */
     public OrderReducedDecoder reduced()
     {
         return reduced.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderRenamed.
-     */
     public OrderRenamedDecoder renamed()
     {
         return renamed.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderReplaced.
-     */
     public OrderReplacedDecoder replaced()
     {
         return replaced.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderClosed.
-     */
     public OrderClosedDecoder closed()
     {
         return closed.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as Trade.
-     */
     public TradeDecoder trade()
     {
         return trade.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as CommandRejected.
-     */
     public CommandRejectedDecoder rejected()
     {
         return rejected.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as CommandAttributed.
-     */
     public CommandAttributedDecoder attribution()
     {
         return attribution.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as OrderRatesChanged.
-     */
     public OrderRatesChangedDecoder orderRates()
     {
         return orderRates.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
-    /**
-     * @return the event as StateHashTaken.
-     */
     public StateHashTakenDecoder stateHash()
     {
         return stateHash.wrapAndApplyHeader(buffer, offset, messageHeader);

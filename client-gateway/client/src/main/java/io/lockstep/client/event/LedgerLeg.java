@@ -1,22 +1,16 @@
 package io.lockstep.client.event;
 
 /**
- * One change of one balance.
+ * One change of one balance. All amounts are in minor units of the asset.
  *
- * @param eventSeq              of the event that holds it.
- * @param leg                   place in the event, from 0; with eventSeq it names the leg for good.
- * @param accountId             whose balance.
- * @param assetId               of what.
- * @param availableDelta        minor units.
- * @param heldDelta             minor units.
- * @param available             after it, minor units.
- * @param held                  after it, minor units.
- * @param version               of the balance after it; rises by 1 per leg.
- * @param type                  why.
- * @param refId                 order id, trade id or transfer id.
- * @param counterpartyAccountId the other account of a transfer; {@link #NO_ACCOUNT} otherwise.
- * @param note                  why an administrator corrected; empty otherwise.
- * @param clusterTimeNs         of the command.
+ * @param leg the index within the event, from 0. Together with {@code eventSeq}, it identifies the leg permanently.
+ * @param available the available balance after the change.
+ * @param held the held balance after the change.
+ * @param version the balance's version after the change; it increases by 1 per leg.
+ * @param refId the order id, trade id or transfer id.
+ * @param counterpartyAccountId the other account of a transfer; otherwise {@link #NO_ACCOUNT}.
+ * @param note the administrator's reason for an adjustment; otherwise empty.
+ * @param clusterTimeNs the cluster time of the command.
  */
 public record LedgerLeg(
     long eventSeq,
@@ -34,6 +28,6 @@ public record LedgerLeg(
     String note,
     long clusterTimeNs)
 {
-    /** No other account. */
+    /** The counterparty of a leg that has none. */
     public static final long NO_ACCOUNT = 0;
 }

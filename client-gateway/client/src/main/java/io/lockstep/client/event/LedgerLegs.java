@@ -13,9 +13,7 @@ import io.lockstep.sbe.event.TradeDecoder;
 
 import java.util.function.Consumer;
 
-/**
- * Takes the balance legs out of events, in the order in which they were applied. Stateless.
- */
+/** Extracts the balance changes (legs) from events, in the order in which they were applied. Stateless. */
 public final class LedgerLegs
 {
     /** The account that collects fees. */
@@ -26,9 +24,9 @@ public final class LedgerLegs
     }
 
     /**
-     * @param event  to look into.
-     * @param target called for each leg.
-     * @throws UnknownEventException when the event, or its reason, is not known to this version.
+     * Passes each leg of an event to {@code target}.
+     *
+     * @throws UnknownEventException if this version does not know the event, or its balance reason.
      */
     public static void forEach(final EventView event, final Consumer<LedgerLeg> target)
     {
@@ -71,7 +69,7 @@ public final class LedgerLegs
         }
     }
 
-    /** From available to held, or back when negative; nothing moved is no leg. */
+    /** Emits a move from available to held, or back if the amount is negative. A zero amount has no leg. */
     private static void held(
         final EventView event,
         final long accountId,
@@ -89,7 +87,7 @@ public final class LedgerLegs
         }
     }
 
-    /** One change, whatever the two holds are: also of nothing. */
+    /** A replace always has exactly one leg, for the net change of the hold, even if that is zero. */
     private static void replaced(
         final EventView event, final OrderReplacedDecoder order, final Consumer<LedgerLeg> target)
     {

@@ -1,37 +1,35 @@
 package io.lockstep.client.event;
 
-/**
- * Why a balance changed, in the words that go into Kafka and the ledger.
- */
+/** The reason for a balance change, with its name in Kafka and the ledger. */
 public enum LegType
 {
-    /** Money in. */
+    /** Funds entered the exchange. */
     DEPOSIT("deposit"),
-    /** Money out. */
+    /** Funds left the exchange in a one-phase withdrawal. */
     WITHDRAWAL("withdraw"),
-    /** Reserved for a withdrawal. */
+    /** Funds were held for a two-phase withdrawal. */
     WITHDRAWAL_HOLD("withdraw_lock"),
-    /** A reserved withdrawal went out. */
+    /** A held withdrawal was paid out. */
     WITHDRAWAL_SETTLE("withdraw_settle"),
-    /** A reserved withdrawal came back. */
+    /** A held withdrawal was released back to the account. */
     WITHDRAWAL_RELEASE("withdraw_unlock"),
-    /** Money to another account. */
+    /** The debit of a transfer between accounts. */
     TRANSFER_OUT("transfer_out"),
-    /** Money from another account. */
+    /** The credit of a transfer between accounts. */
     TRANSFER_IN("transfer_in"),
-    /** Corrected by an administrator. */
+    /** A correction by an administrator. */
     ADJUSTMENT("adjustment"),
-    /** Reserved for an order. */
+    /** Funds were held for an order. */
     LOCK("lock"),
-    /** Given back by an order. */
+    /** An order's hold was released. */
     UNLOCK("unlock"),
-    /** Reserved in place of what this order at another price, or the one before it, had reserved; more or less. */
+    /** An order's hold was increased or decreased, for example by a move or a replace. */
     RELOCK("relock"),
-    /** Paid in a fill. */
+    /** The amount paid in a fill. */
     TRADE_DEBIT("trade_debit"),
-    /** Received in a fill, less the fee. */
+    /** The amount received in a fill, less the fee. */
     TRADE_CREDIT("trade_credit"),
-    /** Fee into, or rebate out of, the revenue account. */
+    /** A fee credited to, or a rebate debited from, the revenue account. */
     TRADE_FEE("trade_fee");
 
     private final String word;
@@ -41,9 +39,7 @@ public enum LegType
         this.word = word;
     }
 
-    /**
-     * @return as it is stored.
-     */
+    /** Returns the name that is stored in Kafka and the ledger. */
     public String word()
     {
         return word;

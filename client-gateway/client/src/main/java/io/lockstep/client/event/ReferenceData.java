@@ -9,17 +9,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Assets and instruments, their states and fees, as the stream announced them. Single-threaded; each sink learns its
- * own from its own store.
+ * The assets that the event stream has announced. Each sink keeps its own instance, and restores it from its own store.
+ * Not thread-safe.
  */
 public final class ReferenceData
 {
     /**
      * An asset.
      *
-     * @param assetId from 1.
-     * @param scale   decimals of its minor unit.
-     * @param code    short name.
+     * @param assetId starts at 1.
+     * @param scale the decimal places of the minor unit.
+     * @param code the ticker symbol, such as BTC.
      */
     public record Asset(int assetId, int scale, String code)
     {
@@ -28,10 +28,8 @@ public final class ReferenceData
     private final Map<Integer, Asset> assets = new HashMap<>();
 
     /**
-     * Learn from an event; those that are not reference data are passed over.
-     *
-     * @param event any.
-     * @return whether it was reference data.
+     * Records the asset of an AssetCreated event. Returns true for every reference data event, including those of
+     * instruments and fees, which are not retained.
      */
     public boolean learn(final EventView event)
     {
@@ -49,18 +47,16 @@ public final class ReferenceData
         };
     }
 
-    /**
-     * @param asset to know.
-     */
+    /** Adds or replaces an asset. */
     public void put(final Asset asset)
     {
         assets.put(asset.assetId(), asset);
     }
 
     /**
-     * @param assetId of an asset that the stream announced.
-     * @return the asset.
-     * @throws IllegalStateException when it was never announced.
+     * Returns an asset.
+     *
+     * @throws IllegalStateException if the asset is unknown.
      */
     public Asset asset(final int assetId)
     {
@@ -72,9 +68,7 @@ public final class ReferenceData
         return asset;
     }
 
-    /**
-     * Forget all.
-     */
+    /** Removes all assets. */
     public void clear()
     {
         assets.clear();

@@ -1,8 +1,8 @@
 package io.lockstep.client.event;
 
 /**
- * An event, or a word in it, that this version does not know. It may move money, so it must not be passed over: a
- * newer version is needed to go on.
+ * Thrown for an event, or an enum value in it, that this version does not know. The event may move money, so it must
+ * not be skipped: the consumer must be upgraded.
  */
 public final class UnknownEventException extends RuntimeException
 {

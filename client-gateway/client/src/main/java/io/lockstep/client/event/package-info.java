@@ -1,4 +1,2 @@
-/**
- * Reading events: views over the SBE bytes, the balance legs in them, and the reference data they announce.
- */
+/** Event decoding: flyweights over the SBE bytes, balance legs, and reference data. */
 package io.lockstep.client.event;

@@ -21,8 +21,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Connects, places one limit order, prints what the exchange reports, and cancels what is left of it. All there is to
- * using the client: one thread that sends and polls, and a listener.
+ * A sample that connects, places one limit order, prints the reports, and cancels the remainder. It shows all that a
+ * client needs: one thread that sends and polls, and a listener.
  */
 public final class FirstTrade implements ExchangeListener
 {
@@ -55,11 +55,7 @@ public final class FirstTrade implements ExchangeListener
         this.out = out;
     }
 
-    /**
-     * Run it.
-     *
-     * @param args see {@code --help}.
-     */
+    /** Runs the sample; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
         System.exit(run(args, System.out, System.err));
@@ -149,7 +145,7 @@ public final class FirstTrade implements ExchangeListener
         waitingFor = command.getAsLong();
         while (waitingFor < 0)
         {
-            // Back pressure, or no leader just now: nothing was sent, so try again.
+            // Back pressured, or no leader: nothing was sent, so retry.
             if (0 == client.poll())
             {
                 LockSupport.parkNanos(IDLE_NS);
@@ -170,29 +166,25 @@ public final class FirstTrade implements ExchangeListener
         }
     }
 
-    /** {@inheritDoc} */
     public void onExecutionReport(final ExecutionReportDecoder report)
     {
         out.println(report);
         isAnswered |= report.correlationId() == waitingFor && Bool.TRUE == report.lastOfCommand();
     }
 
-    /** {@inheritDoc} */
     public void onCommandResult(final CommandResultDecoder result)
     {
         out.println(result);
-        // A cancel that finds the order filled is no failure: there was nothing left of it.
+        // A cancel that finds the order already filled is not a failure.
         isRefused = RejectCode.NONE != result.code() && RejectCode.ORDER_ALREADY_CLOSED != result.code();
         isAnswered |= result.correlationId() == waitingFor;
     }
 
-    /** {@inheritDoc} */
     public void onBalanceReport(final BalanceReportDecoder report)
     {
         out.println(report);
     }
 
-    /** {@inheritDoc} */
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
         out.println("no answer: the outcome is unknown; ask for the order, or send the same again");
@@ -200,7 +192,6 @@ public final class FirstTrade implements ExchangeListener
         isAnswered = true;
     }
 
-    /** {@inheritDoc} */
     public void onConnected(final int leaderMemberId)
     {
         out.println("connected, node " + leaderMemberId + " leads");
