@@ -28,9 +28,7 @@ import java.lang.management.ManagementFactory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * The core allocates nothing per command once its tables have grown to the size of the work.
- */
+/** The core allocates nothing per command once its tables have grown to fit the workload. */
 class AllocationTest
 {
     private static final int COMMANDS = 1_000_000;

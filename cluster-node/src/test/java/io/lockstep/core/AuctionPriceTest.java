@@ -21,8 +21,8 @@ import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * The auction looks at pieces between levels; here every tick is looked at. {@code -Dlockstep.seeds=N} tries N books
- * from {@code -Dlockstep.seed=S} on.
+ * Compares the auction's range search with a brute-force search over every tick. {@code -Dlockstep.seeds=N} tries N
+ * books, starting at {@code -Dlockstep.seed=S}.
  */
 class AuctionPriceTest
 {

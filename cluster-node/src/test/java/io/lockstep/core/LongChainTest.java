@@ -22,9 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * One command may have many thousand consequences, one after another: on a small stack.
- */
+/** One command may trigger a chain of many thousand orders, and must do so on a small stack. */
 class LongChainTest
 {
     private static final int LINKS = 20_000;

@@ -12,9 +12,7 @@ import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * The table against a map that keeps its order.
- */
+/** Compares the table with an insertion-ordered map. */
 class PendingWithdrawalsTest
 {
     private static final int MAX_SIZE = 3_000;

@@ -26,10 +26,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * What must hold of every state: per asset the balances add up to the deposits, nothing is negative, what is held is
- * what open orders and pending withdrawals reserve, no book is crossed outside of PRE_OPEN, no waiting order is reached
- * while its instrument is TRADING, nothing is due, and the lists and totals that are kept beside the books agree with
- * them.
+ * Checks the invariants of a state: each asset's balances add up to its deposits; nothing is negative; held amounts
+ * equal the reservations of open orders and pending withdrawals; no book is crossed outside PRE_OPEN; no stop is
+ * reached but untriggered while its instrument is TRADING; nothing is overdue; and all indexes and totals agree with
+ * the books.
  */
 public final class StateAudit implements StateVisitor
 {

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Money where the tables are full.
- */
+/** Money commands when their tables are full. */
 class TreasuryTest
 {
     private static final long NOW_NS = 1_700_000_000_000_000_000L;

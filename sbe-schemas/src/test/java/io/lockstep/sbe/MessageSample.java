@@ -12,8 +12,7 @@ import java.util.TreeMap;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Fills any generated message with values from a seed and reads them back, by reflection, so that no message can be
- * forgotten.
+ * Fills any generated SBE message with seeded values and reads them back, by reflection, so that no field is missed.
  */
 final class MessageSample
 {

@@ -23,8 +23,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Every message of every schema comes back as it was written, for many values; found by reading the schemas, so a new
- * one is tested by being there.
+ * Every message of every schema decodes to the values that were encoded. Messages are found by reading the schemas, so
+ * new ones are covered automatically.
  */
 class RoundTripTest
 {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A side of a book against a sorted map of lists. */
+/** Compares a book side with a sorted map of lists. */
 class BookSideTest
 {
     private static final int STEPS = 6_000;

@@ -14,9 +14,7 @@ import io.lockstep.core.ubs.UBSCore;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Makes orders for the tests of what keeps them: in memory of their own, of one instrument, funded by nobody.
- */
+/** Creates unfunded orders of one instrument, in their own memory, for tests of the order containers. */
 public final class SampleOrders
 {
     /** Who they are of. */

@@ -10,9 +10,7 @@ import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Ids that a trader makes so that they are looked for in the same place would take everybody's time.
- */
+/** Client order ids that a trader crafts to collide must not slow down the exchange (hash flooding). */
 @Timeout(60)
 class CraftedIdsTest
 {

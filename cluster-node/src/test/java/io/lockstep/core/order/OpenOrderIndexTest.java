@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The registry gives the same answers whenever an account is indexed. */
+/** The registry's results do not depend on when an account is indexed. */
 class OpenOrderIndexTest
 {
     private static final int ACCOUNTS = 4;

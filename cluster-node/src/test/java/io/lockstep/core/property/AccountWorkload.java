@@ -9,9 +9,7 @@ import io.lockstep.core.types.AccountStatus;
 
 import java.util.SplittableRandom;
 
-/**
- * The {@link Workload}'s part for accounts, money and fees. Allocates nothing once made.
- */
+/** Generates the account, money and fee commands of a {@link Workload}. Allocation-free after construction. */
 final class AccountWorkload
 {
     private static final int FEE_GROUPS = 3;

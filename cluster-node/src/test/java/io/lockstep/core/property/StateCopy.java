@@ -15,9 +15,7 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.ubs.Account;
 
-/**
- * A snapshot without the bytes: shows one machine's state to another that is new.
- */
+/** A snapshot without serialisation: restores one state machine's state into a new one. */
 public final class StateCopy implements StateVisitor
 {
     private final StateRestore restore;

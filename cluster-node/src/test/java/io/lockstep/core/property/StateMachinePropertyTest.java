@@ -22,7 +22,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * What holds for any stream of commands. {@code -Dlockstep.seeds=N} runs N seeds from {@code -Dlockstep.seed=S} on.
+ * Properties that hold for any stream of commands. {@code -Dlockstep.seeds=N} runs N seeds, starting at
+ * {@code -Dlockstep.seed=S}.
  */
 class StateMachinePropertyTest
 {

@@ -25,9 +25,9 @@ import java.util.SplittableRandom;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * A stream of commands from a seed: accounts by Zipf, prices around a drifting middle, ids that repeat, values at the
- * edges. The commands depend on the seed alone, never on what the machine answered, so any number of machines can be
- * given the same. Allocates nothing once made.
+ * A seeded stream of commands: Zipf-distributed accounts, prices around a drifting mid price, repeated ids and boundary
+ * values. The commands depend only on the seed, never on outcomes, so many state machines can receive the same stream.
+ * Allocation-free after construction.
  */
 public final class Workload
 {

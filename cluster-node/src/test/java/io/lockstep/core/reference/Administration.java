@@ -13,9 +13,7 @@ import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Commands about accounts, instruments, fees and reference data.
- */
+/** Generates commands about accounts, instruments, fees and reference data. */
 final class Administration
 {
     private static final int MOST_INSTRUMENTS = 50;

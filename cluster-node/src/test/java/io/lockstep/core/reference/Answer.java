@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What became of a command, as {@link io.lockstep.core.CommandOutcome} says it.
+ * The reference model's equivalent of {@link io.lockstep.core.CommandOutcome}.
  *
- * @param code           NONE when it was applied, now or before.
- * @param isDuplicate    whether before.
- * @param orderState     the order as text, or null.
- * @param available      after a money command, else NULL_VALUE.
- * @param held           after a money command, else NULL_VALUE.
- * @param affectedOrders cancelled; or the limit that an order would have exceeded.
+ * @param code NONE when the command was applied, now or earlier.
+ * @param orderState the order as text, or null.
+ * @param available after a money command, else NULL_VALUE.
+ * @param held after a money command, else NULL_VALUE.
+ * @param affectedOrders number of cancelled orders, or the exceeded order rate limit.
  */
 public record Answer(
     RejectCode code, boolean isDuplicate, String orderState, long available, long held, int affectedOrders)
@@ -70,9 +69,6 @@ public record Answer(
             Quantities.NULL_VALUE, Quantities.NULL_VALUE, refused.limit());
     }
 
-    /**
-     * @return all of it as one line.
-     */
     public String text()
     {
         return text(code, isDuplicate, orderState, available, held, affectedOrders);

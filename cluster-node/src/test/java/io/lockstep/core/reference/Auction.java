@@ -7,9 +7,7 @@ import java.util.TreeSet;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * The one price at which a collected book uncrosses, and its trades.
- */
+/** The reference model's auction: finds the uncrossing price and makes its trades. */
 final class Auction
 {
     private final ModelInstrument instrument;

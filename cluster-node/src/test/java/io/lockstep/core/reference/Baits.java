@@ -8,9 +8,7 @@ import io.lockstep.core.types.TimeInForce;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Orders with one thing wrong that chance would seldom bring about, or right at the edge of wrong.
- */
+/** Generates orders that are barely valid, or have one defect that random generation would seldom produce. */
 final class Baits
 {
     private final Workload workload;

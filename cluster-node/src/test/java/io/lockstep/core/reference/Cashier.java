@@ -5,9 +5,7 @@ import io.lockstep.core.WithdrawalCompletion;
 
 import java.util.List;
 
-/**
- * Commands about money.
- */
+/** Generates money commands. */
 final class Cashier
 {
     private static final long DAYS_7_NS = 604_800_000_000_000L;

@@ -3,9 +3,7 @@ package io.lockstep.core.reference;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * Draws from a seed.
- */
+/** Seeded random choices for the generators. */
 final class Chance
 {
     private final SplittableRandom random;

@@ -12,9 +12,7 @@ import java.util.Set;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * What goes with what: the two tables of the rules.
- */
+/** The reference model's tables of allowed combinations, from docs/trading. */
 final class Combinations
 {
     private static final Set<OrderType> CONDITIONAL = EnumSet.of(

@@ -18,15 +18,12 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.InstrumentStatus;
 
 /**
- * A command with its time, to be given to any number of targets. Not changed once made.
+ * A command with its cluster time. It is never modified, so it can be applied to many targets.
  *
- * @param timestampNs cluster time.
- * @param kind        which of the commands.
- * @param content     what it says: the kind's own class.
+ * @param content the command's fields, in the class that belongs to its kind.
  */
 public record Command(long timestampNs, Kind kind, Object content)
 {
-    /** The commands. */
     public enum Kind
     {
         GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
@@ -34,18 +31,10 @@ public record Command(long timestampNs, Kind kind, Object content)
         COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING
     }
 
-    /**
-     * @param accountId  to create.
-     * @param feeGroupId of it.
-     */
     public record NewAccount(long accountId, int feeGroupId)
     {
     }
 
-    /**
-     * @param instrumentId instrument.
-     * @param status       that it is to have.
-     */
     public record NewStatus(int instrumentId, InstrumentStatus status)
     {
     }
@@ -69,11 +58,6 @@ public record Command(long timestampNs, Kind kind, Object content)
     {
     }
 
-    /**
-     * @param target to give it to.
-     * @param <R>    what the target makes of it.
-     * @return that.
-     */
     public <R> R sendTo(final CommandTarget<R> target)
     {
         switch (kind)

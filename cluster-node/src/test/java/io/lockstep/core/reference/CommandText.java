@@ -22,8 +22,8 @@ import java.util.List;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Commands in the words of the scenario tables, for a person who is to understand what went wrong: prices and
- * quantities are wire mantissas, and what the tables leave out (times, instruments) is behind them.
+ * Formats commands in the syntax of the scenario tables, for failure reports. Prices and quantities are mantissas;
+ * times and instruments, which the tables omit, are appended.
  */
 final class CommandText implements CommandTarget<String>
 {

@@ -23,9 +23,7 @@ import io.lockstep.sbe.FeatureLevel;
 
 import java.util.StringJoiner;
 
-/**
- * Gives commands to the core, and says of its outcome what {@link Answer#text} says of the reference's.
- */
+/** Applies commands to the core, and formats each outcome as {@link Answer#text} does for the reference model. */
 public final class CoreTarget implements CommandTarget<String>
 {
     private final ExchangeStateMachine machine;

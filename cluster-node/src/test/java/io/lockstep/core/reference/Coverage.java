@@ -16,9 +16,7 @@ import java.util.TreeMap;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Counts what workloads came to.
- */
+/** Counts the cases that workloads have reached. */
 final class Coverage
 {
     private final Limits limits = new Limits();

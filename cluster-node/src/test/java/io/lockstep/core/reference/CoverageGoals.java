@@ -16,9 +16,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * What a workload must come to for the comparison to mean anything.
- */
+/** The cases that a workload must reach for the comparison to be meaningful. */
 final class CoverageGoals
 {
     /**

@@ -8,9 +8,7 @@ import io.lockstep.core.types.RejectCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The core and the reference side by side: the same commands in, and every line that comes out compared.
- */
+/** Applies the same commands to the core and the reference model, and compares every output line. */
 final class Differential
 {
     /** So many comparisons of whole states the core goes on from a copy. */

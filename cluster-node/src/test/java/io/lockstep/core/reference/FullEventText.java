@@ -18,10 +18,7 @@ import io.lockstep.core.ubs.BalanceLeg;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Writes every field of every event that the core tells, one line an event. What {@link ModelEvents} writes of the
- * same happening must be the same text.
- */
+/** Formats every field of every core event, one line per event. {@link ModelEvents} must produce the same text. */
 public final class FullEventText implements ExchangeEvents
 {
     private final List<String> lines = new ArrayList<>();

@@ -14,7 +14,7 @@ import java.util.List;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * What an accepted order does: trades, rests, waits or ends; and what the last trade then sets off.
+ * The reference model's handling of an accepted order: it trades, rests, waits or closes, and its trades trigger stops.
  */
 final class IncomingOrders
 {

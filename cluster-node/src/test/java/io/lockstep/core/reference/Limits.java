@@ -3,8 +3,8 @@ package io.lockstep.core.reference;
 import io.lockstep.core.types.ExchangeLimits;
 
 /**
- * The bounds of the core under test, looked up when the test runs: the compiler would copy them from
- * {@link ExchangeLimits} into this class, and a core built with smaller bounds could not be tested.
+ * The limits of the core under test, read at run time. The compiler would inline the constants of
+ * {@link ExchangeLimits}, and a core built with smaller limits could not be tested.
  */
 final class Limits
 {

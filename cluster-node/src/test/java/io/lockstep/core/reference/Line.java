@@ -2,9 +2,7 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.types.Quantities;
 
-/**
- * Something that happened as one line of text: a word, then {@code name=value} of everything it has.
- */
+/** An event as one line of text: its name, then its fields as {@code name=value}. */
 final class Line
 {
     private final StringBuilder text = new StringBuilder(160);

@@ -14,9 +14,7 @@ import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Order lists around the price at which an instrument trades, and commands that cancel them.
- */
+/** Generates order lists around an instrument's current price, and commands that cancel them. */
 final class ListMaker
 {
     private static final int REMEMBERED = 30;

@@ -5,8 +5,8 @@ import io.lockstep.core.types.SelfTradePrevention;
 import java.util.List;
 
 /**
- * An incoming order meets a book: who trades with whom, how much, and when it stops. What a meeting brings about is
- * another's business, so that the same rules decide what an order does and what it could do.
+ * The reference model's matching rules: which orders trade, how much, and when matching stops. The effects are applied
+ * elsewhere, so that the same rules serve both real and simulated matching.
  */
 final class Matching
 {

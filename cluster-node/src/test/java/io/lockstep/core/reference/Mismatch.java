@@ -2,9 +2,7 @@ package io.lockstep.core.reference;
 
 import java.util.List;
 
-/**
- * The core and the reference did not say the same.
- */
+/** A difference between the core and the reference model. */
 final class Mismatch extends RuntimeException
 {
     private static final long serialVersionUID = 1;

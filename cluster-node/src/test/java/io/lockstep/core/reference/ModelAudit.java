@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What must hold of the reference after every command: money is neither made nor lost, nothing is negative, what is
- * held is what orders and withdrawals hold, and no book is crossed but one that is collected.
+ * Checks the reference model's invariants after every command: money is conserved, nothing is negative, held amounts
+ * equal the holds of orders and withdrawals, and no book is crossed outside PRE_OPEN.
  */
 final class ModelAudit
 {

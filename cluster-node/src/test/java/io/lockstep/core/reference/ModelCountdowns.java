@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Accounts whose orders are cancelled unless they call again.
- */
+/** The reference model's dead man's switches. */
 final class ModelCountdowns
 {
     /**

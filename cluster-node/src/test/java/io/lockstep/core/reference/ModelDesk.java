@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Commands about orders: each is a list of checks in the order of docs/api/rejects.md, then what it does.
+ * The reference model's order commands: each is a list of checks in the order of docs/api/rejects.md, then its effect.
  */
 final class ModelDesk
 {

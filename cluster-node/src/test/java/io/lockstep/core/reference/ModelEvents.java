@@ -10,9 +10,7 @@ import io.lockstep.core.types.Side;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What the reference says happened, in the words of {@link FullEventText}.
- */
+/** Formats the reference model's events as {@link FullEventText} does the core's. */
 final class ModelEvents
 {
     private final List<String> lines = new ArrayList<>();

@@ -6,9 +6,7 @@ import java.math.BigInteger;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * What fee groups and instruments pay.
- */
+/** The reference model's fee rates, by fee group and instrument. */
 final class ModelFees
 {
     /** Maker and taker rate in millionths. */

@@ -11,8 +11,8 @@ import java.util.List;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * An instrument and its book: two lists in the order in which they trade, best price and first come first, and the
- * orders that wait, in the order in which they came.
+ * An instrument and its book in the reference model: two lists in price-time priority, and the untriggered stops in
+ * order of arrival.
  */
 final class ModelInstrument
 {

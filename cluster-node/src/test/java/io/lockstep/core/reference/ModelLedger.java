@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Every balance. A balance is there from when it may first be needed: nobody is left without one later, when there is
- * no more room.
+ * The reference model's balances. A balance is opened as soon as it may be needed, so that a full table cannot prevent
+ * a later settlement.
  */
 final class ModelLedger
 {

@@ -18,9 +18,7 @@ import java.util.stream.Collectors;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Commands about order lists.
- */
+/** The reference model's order list commands. */
 final class ModelListDesk
 {
     private static final Set<OrderType> PROFIT =

@@ -14,9 +14,7 @@ import java.util.Map;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Money in, out, across, set aside, and corrected; and what is remembered of it.
- */
+/** The reference model's deposits, withdrawals, transfers and adjustments, and their deduplication. */
 final class ModelMoney
 {
     /** What is remembered of a command that was applied, or of a withdrawal that is on its way. */

@@ -10,7 +10,8 @@ import io.lockstep.core.types.TimeInForce;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * An order from its acceptance until it is forgotten. Prices in ticks, quantities in lots; NULL_VALUE for none.
+ * An order in the reference model, from acceptance to eviction. Prices are in ticks, quantities in lots; NULL_VALUE
+ * means absent.
  */
 final class ModelOrder
 {

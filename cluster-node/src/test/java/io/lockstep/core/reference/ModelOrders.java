@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/**
- * Orders by id: those that are open, and of those that ended the ones that are remembered.
- */
+/** The reference model's open and retained closed orders, by id. */
 final class ModelOrders
 {
     final Map<Long, ModelOrder> open = new TreeMap<>();

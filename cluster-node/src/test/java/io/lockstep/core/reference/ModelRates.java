@@ -7,9 +7,7 @@ import java.util.Map;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * How many orders an account may place, and when it placed those that count.
- */
+/** The reference model's order rate limits, with the times of the orders that count against them. */
 final class ModelRates
 {
     private static final int ANY = 0;

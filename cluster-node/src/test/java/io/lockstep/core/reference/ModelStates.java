@@ -11,9 +11,7 @@ import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * States of instruments and accounts, and what happens to orders when they change.
- */
+/** The reference model's status changes of instruments and accounts, and their effects on orders. */
 final class ModelStates
 {
     private final ModelCatalog catalog;

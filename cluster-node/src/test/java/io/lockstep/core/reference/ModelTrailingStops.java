@@ -10,9 +10,7 @@ import java.math.BigInteger;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Places stop orders that follow the price.
- */
+/** The reference model's placement of trailing stops. */
 final class ModelTrailingStops
 {
     private static final BigInteger WHOLE = BigInteger.valueOf(10_000);

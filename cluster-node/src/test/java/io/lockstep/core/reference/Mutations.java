@@ -11,9 +11,7 @@ import io.lockstep.core.types.TimeInForce;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Copies of commands, and one field changed to something that it should not be, or just to something else.
- */
+/** Copies commands, optionally changing one field to an invalid or a different value. */
 final class Mutations
 {
     private final Chance chance;

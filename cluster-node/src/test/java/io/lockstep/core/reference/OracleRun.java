@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One workload through the core and the reference; also the entry for those who load another build of the core.
+ * Runs one workload through the core and the reference model. Also the entry point for tests that load a patched core.
  */
 public final class OracleRun
 {

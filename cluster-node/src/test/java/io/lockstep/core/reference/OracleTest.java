@@ -11,13 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /**
- * The core says what a second exchange says that was written from the rules: every event with every field, every
- * answer, the whole state. Seeds and sizes are properties; the long run is
+ * The core agrees with the reference model on every event field, every outcome and the whole state. Seeds and sizes are
+ * system properties; the long run is
  * <pre>
  * mvn -pl cluster-node -am test -Dtest=OracleTest -Dsurefire.failIfNoSpecifiedTests=false \
- *     -Dlockstep.seed=1000 -Dlockstep.seeds=500 -Dlockstep.commands=20000 -Dlockstep.audit=1
+ * -Dlockstep.seed=1000 -Dlockstep.seeds=500 -Dlockstep.commands=20000 -Dlockstep.audit=1
  * </pre>
- * A difference is shown with its seed, the last commands, and as few commands as bring it about.
+ * A mismatch is reported with its seed, the last commands, and a minimised command list that reproduces it.
  */
 class OracleTest
 {

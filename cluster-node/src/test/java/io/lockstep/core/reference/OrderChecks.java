@@ -11,9 +11,7 @@ import java.math.BigInteger;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * The rules of a new order's numbers, in their order.
- */
+/** The reference model's checks of a new order's prices and quantities, in their documented order. */
 final class OrderChecks
 {
     private static final BigInteger TWENTY = BigInteger.valueOf(20);

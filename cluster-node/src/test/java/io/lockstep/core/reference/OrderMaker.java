@@ -11,9 +11,7 @@ import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Makes orders that could well be accepted, around the prices at which an instrument trades.
- */
+/** Generates mostly valid orders around an instrument's current price. */
 final class OrderMaker
 {
     private static final long[] USUAL_TICKS = {0, 400, 100, 300, 2_000_000, 100_000, 7, 1_000_000_000_000L,

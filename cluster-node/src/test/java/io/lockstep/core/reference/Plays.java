@@ -15,9 +15,7 @@ import java.util.function.Consumer;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * Sequences of commands that single draws would rarely come to.
- */
+/** Generates scripted command sequences that independent random choices would rarely produce. */
 final class Plays
 {
     private final Workload workload;

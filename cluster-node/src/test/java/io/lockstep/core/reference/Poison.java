@@ -13,8 +13,8 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 
 /**
- * Takes commands of a workload and puts whatever a field can hold into any number of their fields: every field of every
- * command is found by reflection, so none can be forgotten.
+ * Fuzzes a workload's commands by putting arbitrary values into any number of their fields. Fields are found by
+ * reflection, so none is missed.
  */
 final class Poison
 {

@@ -12,9 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /**
- * Whatever is in the fields of a command: it never throws, the answer is the one of the rules, and a command that is
- * refused leaves the state as it was. {@code -Dlockstep.seed}, {@code -Dlockstep.seeds} and
- * {@code -Dlockstep.commands} as in {@link OracleTest}.
+ * For any field values, the core never throws, agrees with the reference model, and leaves its state unchanged on a
+ * reject. {@code -Dlockstep.seed}, {@code -Dlockstep.seeds} and {@code -Dlockstep.commands} work as in
+ * {@link OracleTest}.
  */
 class PoisonTest
 {

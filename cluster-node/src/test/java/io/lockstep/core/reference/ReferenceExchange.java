@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The exchange of docs/trading, written to be read. Slow; keeps everything in lists and maps.
+ * The reference model: the exchange of docs/trading, written for clarity. It is slow, and keeps everything in lists and
+ * maps.
  */
 public final class ReferenceExchange implements CommandTarget<Answer>
 {

@@ -2,9 +2,7 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.types.RejectCode;
 
-/**
- * The first rule that a command broke. A command is checked before it changes anything, so throwing this undoes it.
- */
+/** Rejects a command in the reference model. All checks precede all changes, so throwing this leaves no effect. */
 final class Refused extends RuntimeException
 {
     private static final long serialVersionUID = 1;

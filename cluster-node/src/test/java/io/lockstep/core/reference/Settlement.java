@@ -5,9 +5,7 @@ import io.lockstep.core.types.OrderStatus;
 
 import java.util.List;
 
-/**
- * What happens to orders and money when orders are accepted, meet and end. The one place that moves a hold.
- */
+/** The reference model's effects of accepting, filling and closing orders. It is the only class that moves a hold. */
 final class Settlement implements Matching.Effects
 {
     private final Limits limits;

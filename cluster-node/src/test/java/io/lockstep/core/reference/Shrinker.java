@@ -3,10 +3,7 @@ package io.lockstep.core.reference;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Makes a list of commands that the core and the reference differ on as short as it gets, by leaving out ever smaller
- * parts while they still differ in the same way.
- */
+/** Minimises a failing list of commands by removing ever smaller parts while the same mismatch remains. */
 final class Shrinker
 {
     private final int auditEvery;

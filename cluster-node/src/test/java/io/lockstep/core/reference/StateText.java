@@ -18,9 +18,7 @@ import java.util.function.ToLongFunction;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/**
- * The whole state of the core as lines, and that of the reference in the same words.
- */
+/** Formats the whole state of the core, and of the reference model, as comparable lines. */
 final class StateText implements StateVisitor
 {
     private final List<String> lines = new ArrayList<>();

@@ -5,13 +5,8 @@ import io.lockstep.core.types.RequestId;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * What a refused command named: the fields of its event.
- *
- * @param accountId    or NULL_VALUE.
- * @param orderId      or NULL_VALUE.
- * @param instrumentId or 0.
- * @param assetId      or 0.
- * @param requestId    or empty.
+ * The ids in a rejected command, as its event reports them. Absent ids are NULL_VALUE (account, order), 0 (instrument,
+ * asset) or empty.
  */
 record Subject(long accountId, long orderId, int instrumentId, int assetId, RequestId requestId)
 {

@@ -2,9 +2,7 @@ package io.lockstep.core.reference;
 
 import java.math.BigInteger;
 
-/**
- * What an order would trade now, found out by letting a copy of it trade with a copy of the book.
- */
+/** Simulates an order's fills by matching a copy of it against a copy of the book. */
 final class Trial implements Matching.Effects
 {
     private long lots;

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Commands from a seed, each chosen by looking at the reference in the state that the ones before it led to: so that
- * enough of them is accepted, and so that the rest is refused for a reason.
+ * Generates commands from a seed. Each is chosen from the reference model's current state, so that enough are accepted
+ * and the rest are rejected for varied reasons.
  */
 final class Workload
 {

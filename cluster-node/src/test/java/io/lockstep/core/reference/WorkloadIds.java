@@ -8,9 +8,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The ids that a workload uses. With an odd seed they are small and side by side. With an even seed they are the
- * least, the greatest, the middle ones and their neighbours, in any order: tables that are indexed by id then grow in
- * every way they can.
+ * The ids that a workload uses. With an odd seed they are small and consecutive. With an even seed they are the lowest,
+ * highest and middle values and their neighbours, shuffled, so that id-indexed tables grow in every way.
  */
 final class WorkloadIds
 {

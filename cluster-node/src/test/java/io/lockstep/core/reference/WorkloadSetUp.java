@@ -14,8 +14,8 @@ import java.util.List;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Where every workload starts: assets of every kind of scale, instruments that are as unlike each other as the rules
- * allow, accounts and their money.
+ * The start of every workload: assets of varied scales, instruments as different as the rules allow, and funded
+ * accounts.
  */
 final class WorkloadSetUp
 {

@@ -1,5 +1,5 @@
 /**
- * A second exchange, written from docs/trading and docs/api/rejects.md alone and for clarity alone: plain lists
- * and maps, no pools, no indexes. It must say the same as the core, event by event, for any stream of commands.
+ * The reference model: a second exchange, written only from docs/trading and docs/api/rejects.md, with plain lists and
+ * maps. It must agree with the core, event by event, for any stream of commands.
  */
 package io.lockstep.core.reference;

@@ -2,9 +2,7 @@ package io.lockstep.core.scenario;
 
 import org.junit.jupiter.api.Test;
 
-/**
- * What an account may do in each state.
- */
+/** The commands that each account status allows. */
 class AccountScenarioTest
 {
     private static final String FUNDS = """

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/** Cases at the edge of what a number holds, and where two rules meet. */
+/** Cases at the limits of the number range, and where two rules interact. */
 @Timeout(30)
 class EdgeScenarioTest
 {

@@ -3,9 +3,7 @@ package io.lockstep.core.scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * An order at another price: the same order, behind all others there.
- */
+/** A moved order keeps its id and loses its time priority. */
 @Timeout(20)
 class MoveOrderScenarioTest
 {

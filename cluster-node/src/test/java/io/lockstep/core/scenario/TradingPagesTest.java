@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Runs every example of docs/trading as it stands there: each fenced block is a table, in a market of its own. */
+/** Runs every example of docs/trading verbatim: each fenced block is a scenario table with its own market. */
 class TradingPagesTest
 {
     private static final Path PAGES = Path.of(System.getProperty("basedir", "")).resolve("../docs/trading");

@@ -2,7 +2,7 @@ package io.lockstep.core.scenario;
 
 import org.junit.jupiter.api.Test;
 
-/** Lists of which an order is placed when another is filled. */
+/** OTO and OTOCO lists, whose pending orders are activated when the working order fills. */
 class WorkingOrderScenarioTest
 {
     @Test

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The core with parts of its text replaced, compiled under {@code target/} and loaded beside the one that ships,
- * together with its tests. The sources stay as they are.
+ * Compiles a patched copy of the core under {@code target/}, and loads it with its tests in a separate class loader.
+ * The sources are not modified.
  */
 final class CoreBuild extends URLClassLoader
 {

@@ -6,10 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Bugs to plant, by name: each is a small change of the core's text that compiles, and that somebody could have
- * written.
- */
+/** Named bugs for mutation testing: each is a small, plausible source patch that compiles. */
 final class Mutants
 {
     static final Map<String, List<Patch>> ALL = new LinkedHashMap<>();

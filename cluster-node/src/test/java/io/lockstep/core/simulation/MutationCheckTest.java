@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Plants bugs and expects each to be caught, by the comparison with the reference or by a scenario table, and says by
- * which. The core's sources are not touched. {@code -Dlockstep.mutant=NAME} plants one alone.
+ * Plants each mutant, expects the reference model or a scenario table to catch it, and reports which did.
+ * {@code -Dlockstep.mutant=NAME} plants only one.
  */
 class MutationCheckTest
 {

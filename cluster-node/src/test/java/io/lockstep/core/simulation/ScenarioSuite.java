@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 
-/**
- * Runs the scenario tables of whatever core this class was loaded with.
- */
+/** Runs the scenario tables against the core of this class's class loader. */
 public final class ScenarioSuite
 {
     private static final String PACKAGE = "io.lockstep.core.scenario.";

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * A core whose bounds are so small that a workload comes to them does there what the rules say, and goes on.
+ * A core built with limits small enough for a workload to reach follows the rules at those limits, and keeps working.
  */
 class SmallLimitsTest
 {

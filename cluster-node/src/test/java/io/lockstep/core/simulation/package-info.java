@@ -1,5 +1,4 @@
 /**
- * Cores other than the one that ships: with planted bugs, which the tests must find, and with small limits, which
- * tests can reach.
+ * Patched builds of the core: with planted bugs that the tests must find, and with small limits that tests can reach.
  */
 package io.lockstep.core.simulation;

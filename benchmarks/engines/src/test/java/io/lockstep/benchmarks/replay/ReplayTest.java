@@ -22,8 +22,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Excerpts of the given streams, whole and with something in them changed. An excerpt of avalanche-100k has sweeps, a
- * mixture every result code that exchange-core gives, both with digests that exchange-core itself made.
+ * Replays excerpts of the supplied streams, intact and corrupted. The avalanche-100k excerpt has sweeps, and the
+ * mixture has every result code of exchange-core. exchange-core itself produced the digests of both.
  */
 @Timeout(120)
 class ReplayTest

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The values that a process told, by name and labels. */
+/** The parsed values of a Prometheus scrape, by name and labels. */
 public final class Scraped
 {
     private static final Path PAGE = Path.of("docs", "reference", "metrics.md");

@@ -5,9 +5,7 @@ import io.lockstep.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * The page of all keys in the manual. Its tables come from the code, and the tests of each process compare them.
- */
+/** Checks the manual's configuration page against the keys that a process declares. */
 public final class ConfigurationPage
 {
     private static final Path PAGE = Path.of("docs", "reference", "configuration.md");

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * A table of the manual that comes from the code. It stands between two comments of its page, and the tests compare it.
- */
+/** Checks or rewrites a generated table of the manual, which stands between two comments of its page. */
 public final class ManualTable
 {
     private static final String END = "<!-- end of the table -->";

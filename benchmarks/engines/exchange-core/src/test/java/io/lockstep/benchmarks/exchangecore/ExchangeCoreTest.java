@@ -22,9 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * exchange-core gives what lies beside the streams: those that our core is compared with, and those that are made here.
- */
+/** exchange-core itself produces the expected results of the supplied and the generated streams. */
 class ExchangeCoreTest
 {
     private static final Path STREAMS = Path.of("../src/test/resources/replay");
