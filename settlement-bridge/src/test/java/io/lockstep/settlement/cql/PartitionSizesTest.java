@@ -41,7 +41,7 @@ class PartitionSizesTest
             case SETTLED_TRADES -> new Partition("a trade", 1);
             case ORDERS, ORDER_LISTS -> new Partition("an order, or a list", 1);
             case ORDERS_BY_CLIENT_ID -> new Partition("a client order id, in each market", MARKETS);
-            case TRAILING_STOPS -> new Partition("an order that follows the price", 1);
+            case TRAILING_STOPS -> new Partition("a trailing stop", 1);
             case WITHDRAWAL_ENDS, WITHDRAWAL_HOLDS -> new Partition("a withdrawal", 1);
             case MARKET_TRADES -> new Partition("a market's among 100,000 trades", bucket);
             case USER_TRADES -> new Partition("100,000 reports of an account", bucket);
@@ -84,6 +84,6 @@ class PartitionSizesTest
                     partition.content, partition.rows, megabytes < 1 ? "less than 1" : Math.round(megabytes)));
             }
         }
-        ManualTable.assertShows(Path.of("docs", "operating", "stores.md"), "sizes of partitions", text.toString());
+        ManualTable.assertShows(Path.of("docs", "reference", "tables.md"), "sizes of partitions", text.toString());
     }
 }
