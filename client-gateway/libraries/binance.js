@@ -52,7 +52,7 @@ async function trade(terms) {
   }
 }
 
-/** Subscribes, and waits for an event that is right. */
+/** Subscribes, and waits for an event that passes the check. */
 async function hear(socket, name, args, isRight) {
   return calls.make(name, async () => {
     const event = new Promise((resolve) => {
@@ -81,7 +81,7 @@ async function readStreams() {
   await hear(socket, 'subscribeSpotSymbolBookTicker', [symbol], (event) => event.b > 0 && event.A > 0);
   await hear(socket, 'subscribeSpotPartialBookDepth', [symbol, 5, 100], (event) => event.bids);
   await hear(socket, 'subscribeSpotDiffBookDepth', [symbol, 100], is('depthUpdate'));
-  // The first event of a quiet account is that of the order which follows.
+  // The account is idle, so its first event comes from the order placed next.
   socket.on('open', ({ wsKey }) => {
     if (wsKey.includes('spot')) client.submitNewOrder({ symbol, side: 'SELL', type: 'MARKET', quantity: 0.01 });
   });

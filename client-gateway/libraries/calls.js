@@ -4,16 +4,16 @@ const dns = require('dns');
 const fs = require('fs');
 const { dependencies } = require('./package.json');
 
-const PATIENCE_MS = 30000;
+const TIMEOUT_MS = 30000;
 
-// Nothing goes anywhere but to this machine, whatever a library's defaults are.
+// Resolve no name but localhost, regardless of a library's default URLs.
 const lookup = dns.lookup;
 dns.lookup = (host, ...rest) => {
   if (host === '127.0.0.1' || host === 'localhost') return lookup(host, ...rest);
   return rest.pop()(new Error(`${host} is not this machine`));
 };
 
-/** Counts the calls of one library, and says what is wrong with those that fail. */
+/** Counts the calls of one library, and reports each failure. */
 class Calls {
   constructor(library) {
     this.library = `${library} ${dependencies[library]}`;
@@ -21,12 +21,12 @@ class Calls {
     this.failed = 0;
   }
 
-  /** Makes a call, whose answer must be there in time and right. Returns the answer; an empty object after a failure. */
+  /** Makes a call with a timeout and checks its response. Returns the response; an empty object after a failure. */
   async make(name, work, isRight = (answer) => answer !== undefined) {
     this.made++;
     let timer;
     const late = new Promise((_, reject) => {
-      timer = setTimeout(() => reject(new Error('no answer')), PATIENCE_MS);
+      timer = setTimeout(() => reject(new Error('no answer')), TIMEOUT_MS);
     });
     try {
       const answer = await Promise.race([work(), late]);

@@ -86,14 +86,14 @@ async function watchMarkets() {
 async function tradeOverWebSocket(last) {
   const low = Math.round(last * 0.9);
   await call('fetchOHLCVWs', [BTC, '1m'], some);
-  // Of a spot account ccxt itself reads nothing else.
+  // For a spot account, ccxt exposes these balances only in the raw response.
   await call('fetchBalanceWs', [], (balance) => some(balance.info.balances));
   const watched = Promise.all([
     call('watchOrders', [BTC], some),
     call('watchMyTrades', [BTC], (trades) => trades[0].fee.cost > 0),
     call('watchBalance', [], (balance) => balance.USDT.total > 0),
   ]);
-  // Asked after the subscription on the same connection, and so answered after it.
+  // A barrier: this response follows the subscription on the same connection.
   await call('fetchTradesWs', [BTC], some);
   const placed = await call('createOrderWs', [BTC, 'limit', 'buy', 0.01, low], isOpen);
   await call('createOrderWs', [BTC, 'market', 'sell', 0.01], isClosed);

@@ -62,7 +62,7 @@ async function readWallet() {
   }
 }
 
-/** Subscribes, and waits for an event that is right. */
+/** Subscribes, and waits for an event that passes the check. */
 function hear(name, args, isRight, options = {}) {
   return calls.make(`stream ${name}`, () => new Promise((resolve, reject) => {
     const stream = new WebsocketStream({

@@ -1,7 +1,7 @@
 'use strict';
 
-// Follows book and orders with ccxt while two people trade at random, two leaders are killed and the gateway is
-// started again. Usage: follow.js FOLDER [COMMANDS], where `deploy/lockstep up --market --no-stores --dir FOLDER` runs.
+// Follows book and orders with ccxt while two accounts trade at random, two leaders are killed and the gateway is
+// restarted. Usage: follow.js FOLDER [COMMANDS], where `deploy/lockstep up --market --no-stores --dir FOLDER` runs.
 
 const { spawn, spawnSync } = require('child_process');
 const fs = require('fs');
@@ -47,7 +47,7 @@ function remember(changed) {
   });
 }
 
-/** Calls again and again; after an error a connection is new. */
+/** Repeats a call until the end. Each error counts as a lost connection. */
 async function repeat(name, call) {
   while (!isOver) {
     try {
@@ -61,7 +61,7 @@ async function repeat(name, call) {
   }
 }
 
-/** One command. What became of it is not asked here: the streams must tell. */
+/** Sends one random command. Its outcome is not queried: the streams must report it. */
 async function trade(exchange, own) {
   const side = pick(['buy', 'sell']);
   const price = PRICE + pick([0, 1, 2, 3, 4]);
@@ -76,7 +76,7 @@ async function trade(exchange, own) {
     }
     return true;
   } catch (error) {
-    // Refused, or nobody knows; while the gateway is away, it is tried again later.
+    // Rejected, or the outcome is unknown. Back off in case the gateway is down.
     if (!(error instanceof ccxt.InvalidOrder || error instanceof ccxt.OrderNotFound)) await pause(100);
     return false;
   }
@@ -95,7 +95,7 @@ function killLeader() {
   return leader.slice(-1);
 }
 
-/** What goes wrong, by the share of commands that were sent before. */
+/** The fault schedule: each fault with the fraction of commands sent before it. */
 function faults() {
   let killed;
   const kill = () => { killed = killLeader(); };
@@ -108,7 +108,7 @@ function faults() {
   }], [0.7, kill], [0.85, start]];
 }
 
-/** All orders of the account, page by page, from those that changed then. */
+/** Pages through the account's orders that changed at or after a time. */
 async function readOrders(exchange, since) {
   for (let from = since; ;) {
     const page = await exchange.fetchOrders(BTC, from, 500);
@@ -132,11 +132,11 @@ async function isSame(exchange) {
   return missed.length === 0 && isBookSame && orders.size > 0 && asked.bids.length + asked.asks.length > 0;
 }
 
-// ccxt also rejects promises that it keeps to itself.
+// ccxt also rejects internal promises, which the caller cannot catch.
 process.on('unhandledRejection', () => {});
 
 (async () => {
-  // Whoever makes the market would never rest.
+  // Stop the market maker, so that the book settles for the final comparison.
   process.kill(processes().get('market').pid);
   const [reader, alice, bob] = await Promise.all(['alice', 'alice', 'bob'].map(connect));
   repeat('book', async () => { book = await reader.watchOrderBook(BTC); });
@@ -144,7 +144,7 @@ process.on('unhandledRejection', () => {});
     const next = reader.watchOrders(BTC);
     next.catch(() => {});
     if (losses.orders !== seen) {
-      // The subscription is new: ask for what was missed.
+      // After a resubscription, fetch the missed updates.
       await readOrders(reader, lastEvent);
       seen = losses.orders;
     }

@@ -66,14 +66,14 @@ public final class PlaceOrder implements ExchangeListener
     @Override
     public void onCommandResult(final CommandResultDecoder result)
     {
-        System.out.println("refused: " + result.code());
+        System.out.println("rejected: " + result.code());
         isDone = true;
     }
 
     @Override
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
-        System.out.println("no answer: the order may have been placed; send it again with the same clientOrderId");
+        System.out.println("no response: the order may have been placed; resend it with the same clientOrderId");
         isDone = true;
     }
 

@@ -43,7 +43,7 @@ public final class XChangeCalls
 {
     private static final Instrument BTC = CurrencyPair.BTC_USDT;
     private static final BigDecimal AMOUNT = new BigDecimal("0.01");
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private static String gateway;
 
@@ -97,7 +97,7 @@ public final class XChangeCalls
         made++;
         try
         {
-            final T answer = CompletableFuture.supplyAsync(() -> get(work)).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            final T answer = CompletableFuture.supplyAsync(() -> get(work)).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (null == answer || answer instanceof Collection<?> all && all.isEmpty())
             {
                 throw new IllegalStateException("wrong answer " + answer);
@@ -171,7 +171,7 @@ public final class XChangeCalls
             new KlineSubscription(Map.of(BTC, Set.of(KlineInterval.m1))),
             ProductSubscription.create().addOrderbook(BTC).addTicker(BTC).addTrades(BTC).addOrders(BTC)
                 .addUserTrades(BTC).addBalances(Currency.USDT).build())
-            .blockingAwait(PATIENCE_SECONDS, TimeUnit.SECONDS) ? "connected" : null);
+            .blockingAwait(TIMEOUT_SECONDS, TimeUnit.SECONDS) ? "connected" : null);
         final Map<String, Future<?>> events = Map.of(
             "stream getOrderBook", first(exchange.getStreamingMarketDataService().getOrderBook(BTC)),
             "stream getTicker", first(exchange.getStreamingMarketDataService().getTicker(BTC)),

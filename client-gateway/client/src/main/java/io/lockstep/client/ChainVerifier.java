@@ -60,7 +60,7 @@ final class ChainVerifier
         header.wrap(buffer, offset);
         if (GenesisRecordedDecoder.SCHEMA_ID != header.schemaId())
         {
-            return problem("is of another schema", header.schemaId(), GenesisRecordedDecoder.SCHEMA_ID);
+            return problem("has the wrong schema id", header.schemaId(), GenesisRecordedDecoder.SCHEMA_ID);
         }
         final long seq = buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         if (eventSeq + 1 != seq)
@@ -83,7 +83,7 @@ final class ChainVerifier
             previousHash = buffer.getLong(offset + CHAIN_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             if (0 != expectedChainId && expectedChainId != previousHash)
             {
-                return "the chain is another: chainId=" + Long.toUnsignedString(previousHash) +
+                return "chain id mismatch: chainId=" + Long.toUnsignedString(previousHash) +
                     " expected=" + Long.toUnsignedString(expectedChainId);
             }
             nextChainId = previousHash;

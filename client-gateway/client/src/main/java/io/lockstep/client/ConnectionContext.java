@@ -119,7 +119,7 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
 
     void validateConnection()
     {
-        JavaOptions.check(UnsafeBuffer.class.getModule());
+        JvmOptionsChecker.check(UnsafeBuffer.class.getModule());
         Arguments.given("errorHandler", errorHandler, null);
         Arguments.given("nanoClock", nanoClock, null);
     }

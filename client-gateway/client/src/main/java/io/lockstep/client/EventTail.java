@@ -32,9 +32,9 @@ public final class EventTail implements AutoCloseable
     private final ChainVerifier verifier;
     private final EventHandler handler;
     private final ControlledFragmentHandler fragmentHandler = this::onFragment;
-    private final NodeRounds rounds;
+    private final NodeSelector selector;
     private State state = State.CONNECTING;
-    private TailNode node;
+    private ArchiveReplayer node;
     private long followingSinceNs;
     private String problem;
     private Throwable handlerFailure;
@@ -45,7 +45,7 @@ public final class EventTail implements AutoCloseable
         this.context = context;
         this.key = key;
         final String[] endpoints = context.archives.split(",");
-        rounds = new NodeRounds(endpoints, context.concludeOrder(endpoints.length), context.maxBackoffNs,
+        selector = new NodeSelector(endpoints, context.concludeOrder(endpoints.length), context.maxBackoffNs,
             context.nanoClock().nanoTime());
         handler = context.handler;
         verifier = new ChainVerifier(context.checkpoint, context.chainId);
@@ -97,7 +97,7 @@ public final class EventTail implements AutoCloseable
         }
 
         final long nowNs = context.nanoClock().nanoTime();
-        if (null == node && !rounds.isDue(nowNs))
+        if (null == node && !selector.isDue(nowNs))
         {
             return 0;
         }
@@ -108,14 +108,14 @@ public final class EventTail implements AutoCloseable
         {
             workCount = null == node ? attempt(aeron, nowNs) : pollNode(nowNs, fragmentLimit);
         }
-        catch (final NodeLeftException ex)
+        catch (final NodeFailoverException ex)
         {
-            leave(nowNs, ex.verdict(), ex.getMessage());
+            failOver(nowNs, ex.failureReason(), ex.getMessage());
             workCount = 1;
         }
         catch (final AeronException | IllegalArgumentException | IllegalStateException ex)
         {
-            leave(nowNs, NodeVerdict.UNREACHABLE, ex.toString());
+            failOver(nowNs, NodeFailureReason.UNREACHABLE, ex.toString());
             workCount = 1;
         }
         rethrowHandlerFailure();
@@ -125,7 +125,7 @@ public final class EventTail implements AutoCloseable
     /** Returns the node being read or tried, as an index into the list of archives. */
     public int currentNode()
     {
-        return rounds.currentNode();
+        return selector.currentNode();
     }
 
     /**
@@ -176,7 +176,7 @@ public final class EventTail implements AutoCloseable
 
     private int attempt(final Aeron aeron, final long nowNs)
     {
-        node = new TailNode(context, aeron, key, rounds.currentEndpoint(), verifier.position(), nowNs);
+        node = new ArchiveReplayer(context, aeron, key, selector.currentEndpoint(), verifier.position(), nowNs);
         return 1;
     }
 
@@ -184,7 +184,7 @@ public final class EventTail implements AutoCloseable
     {
         if (connection.isClosed())
         {
-            throw new NodeLeftException(NodeVerdict.UNREACHABLE, "the Aeron client was closed");
+            throw new NodeFailoverException(NodeFailureReason.UNREACHABLE, "the Aeron client was closed");
         }
         if (!node.isFollowing())
         {
@@ -202,9 +202,9 @@ public final class EventTail implements AutoCloseable
         connection.onReceived(received);
         if (null != problem)
         {
-            final String reason = problem;
+            final String detail = problem;
             problem = null;
-            throw new NodeLeftException(NodeVerdict.BROKEN, reason);
+            throw new NodeFailoverException(NodeFailureReason.BROKEN, detail);
         }
         if (null != handlerFailure)
         {
@@ -213,7 +213,7 @@ public final class EventTail implements AutoCloseable
         final int workCount = received + node.pollFollowing(nowNs, verifier.position(), received);
         if (received > 0 || nowNs - followingSinceNs > context.stallTimeoutNs)
         {
-            rounds.onAble(nowNs);
+            selector.onProgress(nowNs);
         }
         return workCount;
     }
@@ -238,7 +238,7 @@ public final class EventTail implements AutoCloseable
             return ControlledFragmentHandler.Action.ABORT;
         }
         verifier.accept();
-        rounds.onEvent();
+        selector.onEvent();
         return ControlledFragmentHandler.Action.CONTINUE;
     }
 
@@ -252,27 +252,27 @@ public final class EventTail implements AutoCloseable
         }
     }
 
-    private void leave(final long nowNs, final NodeVerdict verdict, final String reason)
+    private void failOver(final long nowNs, final NodeFailureReason failureReason, final String detail)
     {
         CloseHelper.quietClose(node);
         node = null;
         state = State.CONNECTING;
-        rounds.onLeft(verdict, reason);
+        selector.onFailure(failureReason, detail);
         context.errorHandler().onError(new AeronException(
-            "left node " + currentNode() + " at eventSeq " + eventSeq() + ": " + verdict + ", " + reason,
+            "left node " + currentNode() + " at eventSeq " + eventSeq() + ": " + failureReason + ", " + detail,
             AeronException.Category.WARN));
-        if (rounds.isHopeless(nowNs, context.behindTimeoutNs, context.leaderPresent))
+        if (selector.shouldHalt(nowNs, context.behindTimeoutNs, context.leaderPresent))
         {
             halt();
         }
-        rounds.next(nowNs);
+        selector.next(nowNs);
     }
 
     private void halt()
     {
         final StringBuilder message = new StringBuilder("no node can continue after eventSeq ")
             .append(eventSeq()).append(" at position ").append(position()).append(':');
-        rounds.describe(message);
+        selector.describe(message);
         haltMessage = message.toString();
         state = State.HALTED;
         throw new TailHaltedException(haltMessage);
@@ -474,7 +474,7 @@ public final class EventTail implements AutoCloseable
             Arguments.range("nodeTimeoutNs", nodeTimeoutNs, 1, Long.MAX_VALUE / 4);
             Arguments.range("stallTimeoutNs", stallTimeoutNs, 1, Long.MAX_VALUE / 4);
             Arguments.range("behindTimeoutNs", behindTimeoutNs, 0, Long.MAX_VALUE / 4);
-            Arguments.range("maxBackoffNs", maxBackoffNs, NodeRounds.MIN_BACKOFF_NS, Long.MAX_VALUE / 4);
+            Arguments.range("maxBackoffNs", maxBackoffNs, NodeSelector.MIN_BACKOFF_NS, Long.MAX_VALUE / 4);
         }
 
         private int[] concludeOrder(final int nodeCount)

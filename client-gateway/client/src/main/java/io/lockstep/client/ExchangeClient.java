@@ -41,26 +41,26 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     private static final long CONNECT_POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final Context context;
-    private final Conversation conversation;
+    private final RequestTracker tracker;
     private final ClusterTransport transport;
     private boolean isClosed;
 
     ExchangeClient(
         final Context context, final Function<ClusterTransport.Receiver, ? extends ClusterTransport> transports)
     {
-        this(context, new Conversation(context.validate()), transports);
+        this(context, new RequestTracker(context.validate()), transports);
     }
 
     private ExchangeClient(
         final Context context,
-        final Conversation conversation,
+        final RequestTracker tracker,
         final Function<ClusterTransport.Receiver, ? extends ClusterTransport> transports)
     {
-        super(conversation, context.epochNanoClock);
+        super(tracker, context.epochNanoClock);
         this.context = context;
-        this.conversation = conversation;
-        this.transport = transports.apply(conversation);
-        this.conversation.transport(transport);
+        this.tracker = tracker;
+        this.transport = transports.apply(tracker);
+        this.tracker.transport(transport);
     }
 
     /**
@@ -96,7 +96,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
      */
     public int poll()
     {
-        return isClosed ? 0 : conversation.poll();
+        return isClosed ? 0 : tracker.poll();
     }
 
     /** Returns true if there is a session with a leader that can take commands. */
@@ -108,13 +108,13 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     /** Returns the total number of resends since the client was created. */
     public long resendCount()
     {
-        return conversation.resendCount();
+        return tracker.resendCount();
     }
 
     /** Returns the number of commands that await a response. */
     public int inFlight()
     {
-        return conversation.inFlight();
+        return tracker.inFlight();
     }
 
     /** Closes the session. The outcome of each pending command is reported as unknown. */
@@ -125,7 +125,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         {
             isClosed = true;
             transport.close();
-            conversation.abandon();
+            tracker.abandon();
         }
     }
 

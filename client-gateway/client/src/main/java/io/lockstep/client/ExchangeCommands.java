@@ -58,19 +58,19 @@ public abstract class ExchangeCommands
     /** The account id that selects the exchange-wide limits in {@link #setOrderRates}. */
     public static final long ALL_ACCOUNTS = 0;
 
-    private final Conversation conversation;
+    private final RequestTracker tracker;
     private final EpochNanoClock epochNanoClock;
     private final OrderEncoder orders;
     private final MoneyEncoder money;
     private final AdminEncoder admin;
 
-    ExchangeCommands(final Conversation conversation, final EpochNanoClock epochNanoClock)
+    ExchangeCommands(final RequestTracker tracker, final EpochNanoClock epochNanoClock)
     {
-        this.conversation = conversation;
+        this.tracker = tracker;
         this.epochNanoClock = epochNanoClock;
-        this.orders = new OrderEncoder(conversation);
-        this.money = new MoneyEncoder(conversation);
-        this.admin = new AdminEncoder(conversation);
+        this.orders = new OrderEncoder(tracker);
+        this.money = new MoneyEncoder(tracker);
+        this.admin = new AdminEncoder(tracker);
     }
 
     private long requestTimeNs()
@@ -96,14 +96,14 @@ public abstract class ExchangeCommands
     public final long attributed(
         final String requestedBy, final String reason, final ToLongFunction<ExchangeCommands> command)
     {
-        conversation.attribution().begin(requestedBy, reason);
+        tracker.attribution().begin(requestedBy, reason);
         try
         {
             return command.applyAsLong(this);
         }
         finally
         {
-            conversation.attribution().end();
+            tracker.attribution().end();
         }
     }
 
@@ -118,14 +118,14 @@ public abstract class ExchangeCommands
      */
     public final long idempotent(final RequestKey key, final ToLongFunction<ExchangeCommands> command)
     {
-        conversation.requestKey().begin(key);
+        tracker.requestKey().begin(key);
         try
         {
             return command.applyAsLong(this);
         }
         finally
         {
-            conversation.requestKey().end();
+            tracker.requestKey().end();
         }
     }
 
@@ -139,8 +139,8 @@ public abstract class ExchangeCommands
      */
     public final long rejectRequest(final RequestKey key, final RejectCode code)
     {
-        return conversation.send(
-            RejectRequestEncoder.TEMPLATE_ID, conversation.requestKey().rejectRequest(conversation, key, code));
+        return tracker.send(
+            RejectRequestEncoder.TEMPLATE_ID, tracker.requestKey().rejectRequest(tracker, key, code));
     }
 
     /**
@@ -151,8 +151,8 @@ public abstract class ExchangeCommands
      */
     public final long newOrder(final OrderRequest request)
     {
-        return conversation.sendOrder(
-            NewOrderEncoder.TEMPLATE_ID, orders.newOrder(conversation.nextOrderTimeNs(), request),
+        return tracker.sendOrder(
+            NewOrderEncoder.TEMPLATE_ID, orders.newOrder(tracker.nextOrderTimeNs(), request),
             request.accountId);
     }
 
@@ -164,8 +164,8 @@ public abstract class ExchangeCommands
      */
     public final long newOrderAgain(final OrderRequest request)
     {
-        return conversation.sendOrder(
-            NewOrderAgainEncoder.TEMPLATE_ID, orders.newOrderAgain(conversation.nextOrderTimeNs(), request),
+        return tracker.sendOrder(
+            NewOrderAgainEncoder.TEMPLATE_ID, orders.newOrderAgain(tracker.nextOrderTimeNs(), request),
             request.accountId);
     }
 
@@ -179,7 +179,7 @@ public abstract class ExchangeCommands
     public final long cancelOrder(
         final long accountId, final int instrumentId, final long orderId, final CharSequence origClientOrderId)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             CancelOrderEncoder.TEMPLATE_ID,
             orders.cancelOrder(requestTimeNs(), accountId, instrumentId, orderId, origClientOrderId), accountId);
     }
@@ -194,9 +194,9 @@ public abstract class ExchangeCommands
      */
     public final long newTrailingStop(final OrderRequest request, final int trailingDelta)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             NewTrailingStopEncoder.TEMPLATE_ID,
-            orders.newTrailingStop(conversation.nextOrderTimeNs(), request, trailingDelta, false), request.accountId);
+            orders.newTrailingStop(tracker.nextOrderTimeNs(), request, trailingDelta, false), request.accountId);
     }
 
     /**
@@ -207,9 +207,9 @@ public abstract class ExchangeCommands
      */
     public final long newTrailingStopAgain(final OrderRequest request, final int trailingDelta)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             NewTrailingStopEncoder.TEMPLATE_ID,
-            orders.newTrailingStop(conversation.nextOrderTimeNs(), request, trailingDelta, true), request.accountId);
+            orders.newTrailingStop(tracker.nextOrderTimeNs(), request, trailingDelta, true), request.accountId);
     }
 
     /**
@@ -220,9 +220,9 @@ public abstract class ExchangeCommands
      */
     public final long newOrderList(final OrderListRequest request)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             request.isPlainPair() ? NewOrderListEncoder.TEMPLATE_ID : NewLinkedOrdersEncoder.TEMPLATE_ID,
-            orders.newOrderList(conversation.nextOrderTimeNs(), request),
+            orders.newOrderList(tracker.nextOrderTimeNs(), request),
             request.accountId);
     }
 
@@ -238,7 +238,7 @@ public abstract class ExchangeCommands
     public final long cancelOrderList(
         final long accountId, final int instrumentId, final long orderListId, final CharSequence clientListId)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             CancelOrderListEncoder.TEMPLATE_ID,
             orders.cancelOrderList(requestTimeNs(), accountId, instrumentId, orderListId, clientListId), accountId);
     }
@@ -251,8 +251,8 @@ public abstract class ExchangeCommands
      */
     public final long replaceOrder(final ReplaceRequest request)
     {
-        return conversation.sendOrder(
-            ReplaceOrderEncoder.TEMPLATE_ID, orders.replaceOrder(conversation.nextOrderTimeNs(), request),
+        return tracker.sendOrder(
+            ReplaceOrderEncoder.TEMPLATE_ID, orders.replaceOrder(tracker.nextOrderTimeNs(), request),
             request.accountId);
     }
 
@@ -272,7 +272,7 @@ public abstract class ExchangeCommands
         final CharSequence origClientOrderId,
         final long quantity)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             AmendOrderQuantityEncoder.TEMPLATE_ID,
             orders.amendOrder(requestTimeNs(), accountId, instrumentId, orderId, origClientOrderId, quantity),
             accountId);
@@ -295,7 +295,7 @@ public abstract class ExchangeCommands
         final long quantity,
         final CharSequence clientOrderId)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             AmendAndRenameOrderEncoder.TEMPLATE_ID,
             orders.amendAndRenameOrder(
                 requestTimeNs(), accountId, instrumentId, orderId, origClientOrderId, quantity, clientOrderId),
@@ -319,10 +319,10 @@ public abstract class ExchangeCommands
         final CharSequence origClientOrderId,
         final long price)
     {
-        return conversation.sendOrder(
+        return tracker.sendOrder(
             MoveOrderEncoder.TEMPLATE_ID,
             orders.moveOrder(
-                conversation.nextOrderTimeNs(), accountId, instrumentId, orderId, origClientOrderId, price),
+                tracker.nextOrderTimeNs(), accountId, instrumentId, orderId, origClientOrderId, price),
             accountId);
     }
 
@@ -335,7 +335,7 @@ public abstract class ExchangeCommands
      */
     public final long massCancel(final long accountId, final int instrumentId, final Side side)
     {
-        return conversation.sendAlone(
+        return tracker.sendExclusive(
             MassCancelEncoder.TEMPLATE_ID, orders.massCancel(requestTimeNs(), accountId, instrumentId, side),
             accountId);
     }
@@ -350,10 +350,10 @@ public abstract class ExchangeCommands
      */
     public final long cancelAllAfter(final long accountId, final int instrumentId, final long countdownNs)
     {
-        return conversation.sendAlone(
+        return tracker.sendExclusive(
             CancelAllAfterEncoder.TEMPLATE_ID,
             orders.cancelAllAfter(requestTimeNs(), accountId, instrumentId, countdownNs),
-            Conversation.countdownsOf(accountId));
+            RequestTracker.countdownsOf(accountId));
     }
 
     /**
@@ -366,7 +366,7 @@ public abstract class ExchangeCommands
     public final long queryOrder(
         final long accountId, final int instrumentId, final long orderId, final CharSequence clientOrderId)
     {
-        return conversation.send(
+        return tracker.send(
             OrderQueryEncoder.TEMPLATE_ID, orders.orderQuery(accountId, instrumentId, orderId, clientOrderId));
     }
 
@@ -379,7 +379,7 @@ public abstract class ExchangeCommands
      */
     public final long createAccount(final long accountId, final int feeGroupId)
     {
-        return conversation.send(CreateAccountEncoder.TEMPLATE_ID, admin.createAccount(accountId, feeGroupId));
+        return tracker.send(CreateAccountEncoder.TEMPLATE_ID, admin.createAccount(accountId, feeGroupId));
     }
 
     /**
@@ -390,7 +390,7 @@ public abstract class ExchangeCommands
      */
     public final long updateAccount(final AccountRequest request)
     {
-        return conversation.sendAlone(
+        return tracker.sendExclusive(
             UpdateAccountEncoder.TEMPLATE_ID, admin.updateAccount(request), request.accountId);
     }
 
@@ -425,7 +425,7 @@ public abstract class ExchangeCommands
         final CharSequence transferId,
         final long requestTimeNs)
     {
-        return conversation.send(
+        return tracker.send(
             DepositEncoder.TEMPLATE_ID,
             money.deposit(timeOf(requestTimeNs), accountId, assetId, amount, transferId));
     }
@@ -461,7 +461,7 @@ public abstract class ExchangeCommands
         final CharSequence transferId,
         final long requestTimeNs)
     {
-        return conversation.send(
+        return tracker.send(
             WithdrawEncoder.TEMPLATE_ID,
             money.withdraw(timeOf(requestTimeNs), accountId, assetId, amount, transferId));
     }
@@ -473,7 +473,7 @@ public abstract class ExchangeCommands
      */
     public final long transfer(final TransferRequest request)
     {
-        return conversation.send(TransferEncoder.TEMPLATE_ID, money.transfer(timeOf(request.requestTimeNs), request));
+        return tracker.send(TransferEncoder.TEMPLATE_ID, money.transfer(timeOf(request.requestTimeNs), request));
     }
 
     /**
@@ -509,7 +509,7 @@ public abstract class ExchangeCommands
         final CharSequence transferId,
         final long requestTimeNs)
     {
-        return conversation.send(
+        return tracker.send(
             HoldWithdrawalEncoder.TEMPLATE_ID,
             money.holdWithdrawal(timeOf(requestTimeNs), accountId, assetId, amount, transferId));
     }
@@ -524,7 +524,7 @@ public abstract class ExchangeCommands
     public final long completeWithdrawal(
         final long accountId, final CharSequence transferId, final boolean isSettled)
     {
-        return conversation.send(
+        return tracker.send(
             CompleteWithdrawalEncoder.TEMPLATE_ID,
             money.completeWithdrawal(requestTimeNs(), accountId, transferId, isSettled));
     }
@@ -567,7 +567,7 @@ public abstract class ExchangeCommands
         final CharSequence note,
         final long requestTimeNs)
     {
-        return conversation.send(
+        return tracker.send(
             AdjustBalanceEncoder.TEMPLATE_ID,
             money.adjustBalance(timeOf(requestTimeNs), accountId, assetId, amount, transferId, note));
     }
@@ -579,7 +579,7 @@ public abstract class ExchangeCommands
      */
     public final long queryBalances(final long accountId)
     {
-        return conversation.send(BalanceQueryEncoder.TEMPLATE_ID, money.balanceQuery(accountId));
+        return tracker.send(BalanceQueryEncoder.TEMPLATE_ID, money.balanceQuery(accountId));
     }
 
     /**
@@ -590,7 +590,7 @@ public abstract class ExchangeCommands
      */
     public final long genesis(final long chainId)
     {
-        return conversation.send(GenesisAtLevelEncoder.TEMPLATE_ID, admin.genesis(chainId));
+        return tracker.send(GenesisAtLevelEncoder.TEMPLATE_ID, admin.genesis(chainId));
     }
 
     /**
@@ -602,7 +602,7 @@ public abstract class ExchangeCommands
      */
     public final long setFeatureLevel(final int featureLevel)
     {
-        return conversation.send(SetFeatureLevelEncoder.TEMPLATE_ID, admin.featureLevel(featureLevel));
+        return tracker.send(SetFeatureLevelEncoder.TEMPLATE_ID, admin.featureLevel(featureLevel));
     }
 
     /**
@@ -615,7 +615,7 @@ public abstract class ExchangeCommands
      */
     public final long createAsset(final int assetId, final int scale, final CharSequence code)
     {
-        return conversation.send(CreateAssetEncoder.TEMPLATE_ID, admin.createAsset(assetId, scale, code));
+        return tracker.send(CreateAssetEncoder.TEMPLATE_ID, admin.createAsset(assetId, scale, code));
     }
 
     /**
@@ -625,7 +625,7 @@ public abstract class ExchangeCommands
      */
     public final long createInstrument(final InstrumentRequest request)
     {
-        return conversation.send(CreateInstrumentEncoder.TEMPLATE_ID, admin.createInstrument(request));
+        return tracker.send(CreateInstrumentEncoder.TEMPLATE_ID, admin.createInstrument(request));
     }
 
     /**
@@ -636,9 +636,9 @@ public abstract class ExchangeCommands
      */
     public final long setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
-        return conversation.sendAlone(
+        return tracker.sendExclusive(
             SetInstrumentStatusEncoder.TEMPLATE_ID, admin.setInstrumentStatus(instrumentId, status),
-            Conversation.ADMINISTRATION);
+            RequestTracker.ADMINISTRATION);
     }
 
     /**
@@ -649,8 +649,8 @@ public abstract class ExchangeCommands
      */
     public final long haltTrading()
     {
-        return conversation.sendAlone(
-            HaltTradingEncoder.TEMPLATE_ID, admin.haltTrading(), Conversation.ADMINISTRATION);
+        return tracker.sendExclusive(
+            HaltTradingEncoder.TEMPLATE_ID, admin.haltTrading(), RequestTracker.ADMINISTRATION);
     }
 
     /**
@@ -660,8 +660,8 @@ public abstract class ExchangeCommands
      */
     public final long setFees(final FeesRequest request)
     {
-        return conversation.sendAlone(
-            SetFeesEncoder.TEMPLATE_ID, admin.setFees(request), Conversation.ADMINISTRATION);
+        return tracker.sendExclusive(
+            SetFeesEncoder.TEMPLATE_ID, admin.setFees(request), RequestTracker.ADMINISTRATION);
     }
 
     /**
@@ -674,9 +674,9 @@ public abstract class ExchangeCommands
      */
     public final long setOrderRates(final long accountId, final int ordersPer10Seconds, final int ordersPerDay)
     {
-        return conversation.sendAlone(
+        return tracker.sendExclusive(
             SetOrderRatesEncoder.TEMPLATE_ID, admin.setOrderRates(accountId, ordersPer10Seconds, ordersPerDay),
-            Conversation.ADMINISTRATION);
+            RequestTracker.ADMINISTRATION);
     }
 
     /**
@@ -686,7 +686,7 @@ public abstract class ExchangeCommands
      */
     public final long requestStateHash()
     {
-        return conversation.send(StateHashRequestEncoder.TEMPLATE_ID, admin.stateHashRequest());
+        return tracker.send(StateHashRequestEncoder.TEMPLATE_ID, admin.stateHashRequest());
     }
 
     /**
@@ -698,6 +698,6 @@ public abstract class ExchangeCommands
      */
     public final long settlementAck(final long eventSeq, final long position)
     {
-        return conversation.sendUnanswered(admin.settlementAck(eventSeq, position));
+        return tracker.sendUnanswered(admin.settlementAck(eventSeq, position));
     }
 }

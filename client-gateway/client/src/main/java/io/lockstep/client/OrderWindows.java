@@ -24,8 +24,8 @@ final class OrderWindows
     private final int[] tails;
     private final int[] nextFrees;
     private final int[] accountIndices;
-    private final int[] aloneCounts;
-    private final boolean[] areAlone;
+    private final int[] exclusiveCounts;
+    private final boolean[] areExclusive;
     private final long[] seqs;
     private final int[] nexts;
     private final int[] previouses;
@@ -41,8 +41,8 @@ final class OrderWindows
         tails = new int[slots];
         nextFrees = new int[slots];
         accountIndices = new int[slots];
-        aloneCounts = new int[slots];
-        areAlone = new boolean[slots];
+        exclusiveCounts = new int[slots];
+        areExclusive = new boolean[slots];
         seqs = new long[slots];
         nexts = new int[slots];
         previouses = new int[slots];
@@ -58,13 +58,13 @@ final class OrderWindows
     {
         final int index = (int)indexByAccountId.get(accountId);
         return NULL_INDEX != index &&
-            (aloneCounts[index] > 0 || nextSeqs[index] - seqs[heads[index]] >= windowLength);
+            (exclusiveCounts[index] > 0 || nextSeqs[index] - seqs[heads[index]] >= windowLength);
     }
 
     /**
      * Records a sent command that may close an order, or that is exclusive: no other may follow before its response.
      */
-    void add(final int slot, final long accountId, final boolean isAlone)
+    void add(final int slot, final long accountId, final boolean isExclusive)
     {
         int index = (int)indexByAccountId.get(accountId);
         if (NULL_INDEX == index)
@@ -86,10 +86,10 @@ final class OrderWindows
         nexts[slot] = NULL_INDEX;
         seqs[slot] = nextSeqs[index]++;
         accountIndices[slot] = index;
-        areAlone[slot] = isAlone;
-        if (isAlone)
+        areExclusive[slot] = isExclusive;
+        if (isExclusive)
         {
-            aloneCounts[index]++;
+            exclusiveCounts[index]++;
         }
     }
 
@@ -102,9 +102,9 @@ final class OrderWindows
             return;
         }
         accountIndices[slot] = NULL_INDEX;
-        if (areAlone[slot])
+        if (areExclusive[slot])
         {
-            aloneCounts[index]--;
+            exclusiveCounts[index]--;
         }
         final int next = nexts[slot];
         final int previous = previouses[slot];

@@ -94,13 +94,13 @@ final class PendingCommands
      * Records that the command in the free slot was sent.
      *
      * @param orderAccountId the account whose order window applies, or 0 for none.
-     * @param isAlone whether the account's further commands must wait for this one's response.
+     * @param isExclusive whether the account's further commands must wait for this one's response.
      */
     void add(
         final long correlationId,
         final int templateId,
         final long orderAccountId,
-        final boolean isAlone,
+        final boolean isExclusive,
         final int length,
         final long nowNs,
         final long resendIntervalNs)
@@ -129,7 +129,7 @@ final class PendingCommands
         slotByCorrelationId.put(correlationId, slot);
         if (0 != orderAccountId)
         {
-            orderWindows.add(slot, orderAccountId, isAlone);
+            orderWindows.add(slot, orderAccountId, isExclusive);
         }
         size++;
     }

@@ -60,7 +60,7 @@ class AttributionTest
         assertEquals(LONGEST_NAME, attribution.requestedBy());
         assertEquals(LONGEST_REASON, attribution.reason());
         final SetFeesDecoder fees =
-            new SetFeesDecoder().wrapAndApplyHeader(new UnsafeBuffer(sent), Attribution.LENGTH, header);
+            new SetFeesDecoder().wrapAndApplyHeader(new UnsafeBuffer(sent), AttributionEncoder.LENGTH, header);
         assertEquals(correlationId, fees.correlationId());
         assertEquals(6, fees.takerFeePpm());
 
@@ -88,7 +88,7 @@ class AttributionTest
 
         assertEquals(List.of(), listener.lines);
         final byte[] attributed = transport.sent.get(0);
-        final byte[] command = Arrays.copyOfRange(attributed, Attribution.LENGTH, attributed.length);
+        final byte[] command = Arrays.copyOfRange(attributed, AttributionEncoder.LENGTH, attributed.length);
         assertArrayEquals(command, transport.sent.get(2));
         assertArrayEquals(command, transport.sent.get(transport.sent.size() - 1));
 
@@ -116,7 +116,7 @@ class AttributionTest
 
         assertArrayEquals(Arrays.copyOfRange(whole, RequestKeyEncoder.LENGTH, whole.length), transport.sent.get(1));
         assertArrayEquals(
-            Arrays.copyOfRange(whole, RequestKeyEncoder.LENGTH + Attribution.LENGTH, whole.length),
+            Arrays.copyOfRange(whole, RequestKeyEncoder.LENGTH + AttributionEncoder.LENGTH, whole.length),
             transport.sent.get(2));
         assertEquals(List.of(), listener.lines);
     }
@@ -137,7 +137,7 @@ class AttributionTest
     @Test
     void shouldHaveRoomForTheLongestCommandInBothEnvelopes()
     {
-        assertTrue(PendingCommands.SLOT_LENGTH >= RequestKeyEncoder.LENGTH + Attribution.LENGTH +
+        assertTrue(PendingCommands.SLOT_LENGTH >= RequestKeyEncoder.LENGTH + AttributionEncoder.LENGTH +
             MessageHeaderDecoder.ENCODED_LENGTH + NewLinkedOrdersDecoder.BLOCK_LENGTH);
     }
 

@@ -75,7 +75,7 @@ class ChainVerifierTest
     void shouldRefuseAnotherChain()
     {
         final ChainVerifier verifier = new ChainVerifier(Checkpoint.START, 6);
-        assertProblem("the chain is another: chainId=18446744073709551611 expected=6", verify(verifier, SCRIPT, 0));
+        assertProblem("chain id mismatch: chainId=18446744073709551611 expected=6", verify(verifier, SCRIPT, 0));
         assertNull(verify(new ChainVerifier(Checkpoint.START, -5), SCRIPT, 0));
     }
 

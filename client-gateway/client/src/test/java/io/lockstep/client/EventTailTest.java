@@ -148,7 +148,7 @@ class EventTailTest
         second.append(SCRIPT, 150, 300);
         pollTo(300);
         assertEquals(1, tail.currentNode());
-        assertProblem("does not answer any more");
+        assertProblem("the archive stopped responding");
     }
 
     @Test
@@ -260,7 +260,7 @@ class EventTailTest
         node().recorded(SCRIPT);
         tail = EventTail.launch(context(Checkpoint.START).chainId(99));
         final TailHaltedException ex = assertThrows(TailHaltedException.class, () -> pollTo(1));
-        assertTrue(ex.getMessage().contains("the chain is another"), ex.getMessage());
+        assertTrue(ex.getMessage().contains("chain id mismatch"), ex.getMessage());
     }
 
     @Test
@@ -324,7 +324,7 @@ class EventTailTest
         deliveredCount = 50;
         launch(SCRIPT.checkpoint(50));
         final TailHaltedException ex = assertThrows(TailHaltedException.class, () -> pollTo(51));
-        assertTrue(ex.getMessage().contains("REFUSED, its recording starts at " + SCRIPT.endPosition(99)),
+        assertTrue(ex.getMessage().contains("REJECTED, its recording starts at " + SCRIPT.endPosition(99)),
             ex.getMessage());
     }
 

@@ -32,7 +32,7 @@ class PendingCommandsTest
         for (final SchemaLayout.Message message : SchemaLayout.read(schema).messages())
         {
             final int length = MessageHeaderEncoder.ENCODED_LENGTH + message.length();
-            assertTrue(Attribution.LENGTH + length <= PendingCommands.SLOT_LENGTH, message::name);
+            assertTrue(AttributionEncoder.LENGTH + length <= PendingCommands.SLOT_LENGTH, message::name);
         }
     }
 

@@ -35,7 +35,7 @@ public final class RecordedClient implements ClusterTransport
         final DirectBuffer message = send(request);
         final boolean isAttributed =
             AttributedCommandDecoder.TEMPLATE_ID == new MessageHeaderDecoder().wrap(message, 0).templateId();
-        return textOf(message, isAttributed ? Attribution.LENGTH : 0);
+        return textOf(message, isAttributed ? AttributionEncoder.LENGTH : 0);
     }
 
     /** Who asks for a request, and why: what is sent before the command, with all of its fields. */

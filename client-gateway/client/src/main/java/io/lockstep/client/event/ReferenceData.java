@@ -63,7 +63,7 @@ public final class ReferenceData
         final Asset asset = assets.get(assetId);
         if (null == asset)
         {
-            throw new IllegalStateException("asset " + assetId + " was never announced");
+            throw new IllegalStateException("asset " + assetId + " is unknown: no AssetCreated event was seen");
         }
         return asset;
     }

@@ -27,28 +27,28 @@ import java.util.function.LongSupplier;
 public final class FirstTrade implements ExchangeListener
 {
     private static final String USAGE = String.join(System.lineSeparator(),
-        "FirstTrade: place one limit order, print the reports, move it if asked to, cancel what is left of it.",
+        "FirstTrade: place one limit order, print the reports, optionally move it, then cancel the remainder.",
         "",
         "  --key-file FILE      key of a trader or gateway: one line <principalId>:<base64 secret> (required)",
         "  --ingress ENDPOINTS  nodes, default 0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202",
-        "  --account ID         whose order, default 1001",
-        "  --instrument ID      what is traded, default 1",
+        "  --account ID         account id, default 1001",
+        "  --instrument ID      instrument id, default 1",
         "  --side BUY|SELL      default BUY",
         "  --price MANTISSA     in the instrument's price scale (required)",
         "  --quantity MANTISSA  in the instrument's quantity scale (required)",
-        "  --move-to MANTISSA   another price, that it gets before it is cancelled",
-        "  --client-order-id ID default: made from the time",
-        "  --aeron-dir DIR      a running media driver; default: one in this process",
+        "  --move-to MANTISSA   move the order to this price before the cancel",
+        "  --client-order-id ID default: derived from the current time",
+        "  --aeron-dir DIR      a running media driver; default: an embedded driver",
         "  --help",
         "",
-        "Exit code: 0 done, 1 refused, unknown or no connection, 2 wrong usage.");
+        "Exit code: 0 success; 1 rejected, outcome unknown or not connected; 2 usage error.");
     private static final String DEFAULT_INGRESS = "0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202";
     private static final long IDLE_NS = 50_000;
 
     private final PrintStream out;
     private long waitingFor;
     private boolean isAnswered;
-    private boolean isRefused;
+    private boolean isRejected;
 
     private FirstTrade(final PrintStream out)
     {
@@ -73,7 +73,7 @@ public final class FirstTrade implements ExchangeListener
             }
             if (!args[i].startsWith("--") || !USAGE.contains("  " + args[i] + ' ') || i + 1 == args.length)
             {
-                err.println("unknown option, or one without a value: " + args[i] + "; see --help");
+                err.println("unknown option or missing value: " + args[i] + "; see --help");
                 return 2;
             }
             options.put(args[i], args[i + 1]);
@@ -118,7 +118,7 @@ public final class FirstTrade implements ExchangeListener
             send(client, () -> client.newOrder(request));
             out.println("sent order " + clientOrderId);
             awaitAnswer(client);
-            if (isRefused)
+            if (isRejected)
             {
                 return 1;
             }
@@ -136,7 +136,7 @@ public final class FirstTrade implements ExchangeListener
                 client.cancelOrder(accountId, instrumentId, ExchangeClient.NULL_ID, clientOrderId));
             out.println("sent cancel of " + clientOrderId);
             awaitAnswer(client);
-            return isRefused ? 1 : 0;
+            return isRejected ? 1 : 0;
         }
     }
 
@@ -176,7 +176,7 @@ public final class FirstTrade implements ExchangeListener
     {
         out.println(result);
         // A cancel that finds the order already filled is not a failure.
-        isRefused = RejectCode.NONE != result.code() && RejectCode.ORDER_ALREADY_CLOSED != result.code();
+        isRejected = RejectCode.NONE != result.code() && RejectCode.ORDER_ALREADY_CLOSED != result.code();
         isAnswered |= result.correlationId() == waitingFor;
     }
 
@@ -187,8 +187,8 @@ public final class FirstTrade implements ExchangeListener
 
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
-        out.println("no answer: the outcome is unknown; ask for the order, or send the same again");
-        isRefused = true;
+        out.println("no response: the outcome is unknown; query the order, or resend it with the same id");
+        isRejected = true;
         isAnswered = true;
     }
 

@@ -141,7 +141,7 @@ public final class JsonFields
         final JsonToken token = parser.currentToken();
         if (null == token || !token.isScalarValue() || JsonToken.VALUE_NULL == token)
         {
-            throw new IOException("a string, number, truth or list of strings is expected");
+            throw new IOException("a string, number, boolean or list of strings is expected");
         }
         return token.isNumeric() ? Decimals.plain(parser.getText()) : parser.getText();
     }

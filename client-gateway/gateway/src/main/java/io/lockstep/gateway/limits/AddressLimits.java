@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class AddressLimits
 {
     /** Rejections per minute above which an address is banned. */
-    static final int MAX_REFUSALS = 20;
+    static final int MAX_REJECTIONS = 20;
     /** At this many tracked addresses, the counters of all that are not banned are discarded. */
     static final int MAX_ADDRESSES = 65_536;
 
@@ -26,7 +26,7 @@ public final class AddressLimits
     private static final long FIRST_BAN_MS = TimeUnit.MINUTES.toMillis(2);
     private static final long LONGEST_BAN_MS = TimeUnit.DAYS.toMillis(3);
     /** The ban duration resets to the shortest after this long without a ban. */
-    private static final long FORGIVEN_MS = TimeUnit.DAYS.toMillis(1);
+    private static final long BAN_RESET_MS = TimeUnit.DAYS.toMillis(1);
 
     private final Map<Long, Usage> usages = new ConcurrentHashMap<>();
     private final long weightPerMinute;
@@ -36,8 +36,8 @@ public final class AddressLimits
     /** The counters and ban of one address, guarded by this object's monitor. */
     private static final class Usage
     {
-        private final WindowCount weight = new WindowCount(MINUTE_MS);
-        private final WindowCount refusals = new WindowCount(MINUTE_MS);
+        private final FixedWindowCounter weight = new FixedWindowCounter(MINUTE_MS);
+        private final FixedWindowCounter rejections = new FixedWindowCounter(MINUTE_MS);
         private long banMs;
         private volatile long bannedUntilMs;
     }
@@ -72,7 +72,7 @@ public final class AddressLimits
             final long used = usage.weight.add(nowMs, weight);
             if (RateLimits.NONE != weightPerMinute && used > weightPerMinute)
             {
-                refuse(usage, nowMs);
+                reject(usage, nowMs);
             }
             return used;
         }
@@ -102,12 +102,12 @@ public final class AddressLimits
         }
     }
 
-    private void refuse(final Usage usage, final long nowMs)
+    private void reject(final Usage usage, final long nowMs)
     {
-        if (usage.refusals.add(nowMs, 1) > MAX_REFUSALS)
+        if (usage.rejections.add(nowMs, 1) > MAX_REJECTIONS)
         {
-            final boolean isForgiven = nowMs - usage.bannedUntilMs > FORGIVEN_MS;
-            usage.banMs = isForgiven ? FIRST_BAN_MS : Math.min(2 * usage.banMs, LONGEST_BAN_MS);
+            final boolean isBanReset = nowMs - usage.bannedUntilMs > BAN_RESET_MS;
+            usage.banMs = isBanReset ? FIRST_BAN_MS : Math.min(2 * usage.banMs, LONGEST_BAN_MS);
             usage.bannedUntilMs = nowMs + usage.banMs;
             throw ApiErrors.banned(usage.bannedUntilMs, nowMs);
         }

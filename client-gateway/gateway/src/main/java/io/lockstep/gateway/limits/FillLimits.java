@@ -16,7 +16,7 @@ public final class FillLimits
     static final int FREE_FILLS = 100;
     static final long BURST_NS = TimeUnit.SECONDS.toNanos(40);
 
-    private final DebtTable debts = new DebtTable();
+    private final TokenBucketTable debts = new TokenBucketTable();
     private final long fillsPerSecond;
     private final EpochClock clock;
 

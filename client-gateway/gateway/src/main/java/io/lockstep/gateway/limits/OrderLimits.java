@@ -17,8 +17,8 @@ public final class OrderLimits
     /** The counters of one account, guarded by this object's monitor. */
     private static final class Usage
     {
-        private final WindowCount tenSeconds = new WindowCount(TimeUnit.SECONDS.toMillis(10));
-        private final WindowCount day = new WindowCount(TimeUnit.DAYS.toMillis(1));
+        private final FixedWindowCounter tenSeconds = new FixedWindowCounter(TimeUnit.SECONDS.toMillis(10));
+        private final FixedWindowCounter day = new FixedWindowCounter(TimeUnit.DAYS.toMillis(1));
     }
 
     /** An account's new orders in the current 10-second window and the current UTC day. */
@@ -54,7 +54,7 @@ public final class OrderLimits
     }
 
     private static void require(
-        final WindowCount window, final long limit, final int orders, final String span, final long nowMs)
+        final FixedWindowCounter window, final long limit, final int orders, final String span, final long nowMs)
     {
         if (RateLimits.NONE != limit && orders > 0 && window.count(nowMs) + orders > limit)
         {

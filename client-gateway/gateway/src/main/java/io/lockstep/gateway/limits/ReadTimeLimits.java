@@ -18,7 +18,7 @@ public final class ReadTimeLimits
     static final long SHARE = 100;
     static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final DebtTable debts = new DebtTable();
+    private final TokenBucketTable debts = new TokenBucketTable();
     private final NanoClock clock;
     private final NanoClock threadClock;
 

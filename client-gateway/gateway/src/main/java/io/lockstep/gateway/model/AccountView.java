@@ -24,15 +24,15 @@ public final class AccountView
     private static final Comparator<OrderState> BY_ID = Comparator.comparingLong(OrderState::orderId);
     private static final int BALANCE_LONGS = 4;
     private static final long[] NO_BALANCES = new long[0];
-    private static final AccountMarket[] NO_MARKETS = new AccountMarket[0];
+    private static final AccountMarketView[] NO_MARKETS = new AccountMarketView[0];
 
     private final long accountId;
     private final OrderStore orders;
-    private final AccountMoney money = new AccountMoney();
+    private final FundingHistory money = new FundingHistory();
     /** The fields of each {@link BalanceView}, sorted by asset id. Packed because there may be millions of accounts. */
     private long[] balances = NO_BALANCES;
     /** Sorted by instrument id. */
-    private AccountMarket[] markets = NO_MARKETS;
+    private AccountMarketView[] markets = NO_MARKETS;
     private AccountStatus status = AccountStatus.ACTIVE;
     private int feeGroupId;
     private long updateTimeNs;
@@ -103,9 +103,9 @@ public final class AccountView
         final Set<CloseReason> reasons, final long beginEventSeq, final long endEventSeq)
     {
         final List<OrderState> found = new ArrayList<>();
-        for (final AccountMarket market : markets)
+        for (final AccountMarketView market : markets)
         {
-            for (final OrderEntry entry : market.closedOrders().entries())
+            for (final OrderHistoryEntry entry : market.closedOrders().entries())
             {
                 if (entry.eventSeq() >= beginEventSeq && entry.eventSeq() <= endEventSeq &&
                     reasons.contains(entry.order().closeReason()))
@@ -135,7 +135,7 @@ public final class AccountView
     public List<OrderState> openOrders(final Predicate<OrderState> filter)
     {
         final List<OrderState> found = new ArrayList<>();
-        for (final AccountMarket market : markets)
+        for (final AccountMarketView market : markets)
         {
             market.openOrders.forEach((order) ->
             {
@@ -158,20 +158,20 @@ public final class AccountView
     /** Returns a page of open and recently closed orders. */
     public HistoryPage<OrderState> orders(final HistoryQuery query)
     {
-        final PageCollector<OrderEntry> collector = new PageCollector<>(query);
-        for (final AccountMarket market : marketsOf(query))
+        final PageCollector<OrderHistoryEntry> collector = new PageCollector<>(query);
+        for (final AccountMarketView market : marketsOf(query))
         {
-            market.openOrders.forEach((order) -> collector.add(new OrderEntry(order)));
+            market.openOrders.forEach((order) -> collector.add(new OrderHistoryEntry(order)));
             collector.add(market.closedOrders(), false);
         }
-        return collector.page(OrderEntry::order);
+        return collector.page(OrderHistoryEntry::order);
     }
 
     /** Returns a page of recent trades. */
     public HistoryPage<AccountTrade> trades(final HistoryQuery query)
     {
         final PageCollector<AccountTrade> collector = new PageCollector<>(query);
-        for (final AccountMarket market : marketsOf(query))
+        for (final AccountMarketView market : marketsOf(query))
         {
             collector.add(market.trades(), market.hasAllTradesOf(own(query.orderId())));
         }
@@ -179,7 +179,7 @@ public final class AccountView
     }
 
     /** A live view; read it before the next event is applied. */
-    public AccountMoney money()
+    public FundingHistory money()
     {
         return money;
     }
@@ -266,7 +266,7 @@ public final class AccountView
     }
 
     /** Creates the market on first use. */
-    AccountMarket market(final int instrumentId)
+    AccountMarketView market(final int instrumentId)
     {
         final int index = indexOfMarket(instrumentId);
         if (index >= 0)
@@ -276,26 +276,26 @@ public final class AccountView
         final int at = ~index;
         markets = Arrays.copyOf(markets, markets.length + 1);
         System.arraycopy(markets, at, markets, at + 1, markets.length - 1 - at);
-        markets[at] = new AccountMarket(instrumentId, money.missing());
+        markets[at] = new AccountMarketView(instrumentId, money.missing());
         orders.onAccountMarketCreated();
         return markets[at];
     }
 
     /** Every market in which the account has ever had an order, sorted by instrument id. */
-    List<AccountMarket> markets()
+    List<AccountMarketView> markets()
     {
         return List.of(markets);
     }
 
-    private List<AccountMarket> marketsOf(final HistoryQuery query)
+    private List<AccountMarketView> marketsOf(final HistoryQuery query)
     {
-        final List<AccountMarket> wanted = new ArrayList<>();
+        final List<AccountMarketView> wanted = new ArrayList<>();
         if (null != money.missing())
         {
             // A placeholder for markets whose orders all lie in the missing history.
-            wanted.add(new AccountMarket(HistoryQuery.EVERYWHERE, money.missing()));
+            wanted.add(new AccountMarketView(HistoryQuery.EVERYWHERE, money.missing()));
         }
-        for (final AccountMarket market : markets)
+        for (final AccountMarketView market : markets)
         {
             if (HistoryQuery.EVERYWHERE == query.instrumentId() || market.instrumentId == query.instrumentId())
             {
@@ -312,7 +312,7 @@ public final class AccountView
     }
 
     /** Saves or loads the account, except its orders and trades. */
-    void image(final ModelImage image, final AccountMoney.Pools moneyPools, final long eventSeq)
+    void image(final ModelImage image, final FundingHistory.Pools moneyPools, final long eventSeq)
     {
         restoredEventSeq = image.value(image.isReading() ? 0 : eventSeq);
         status = AccountStatus.get(image.code(status.value()));

@@ -13,7 +13,7 @@ public final class AggregateTrades
     private final Deque<AggregateTrade> trades = new ArrayDeque<>(2);
     private final int maxTrades;
     private long takerOrderId;
-    private AggregateTrade lastForgotten;
+    private AggregateTrade lastEvicted;
 
     AggregateTrades(final int maxTrades)
     {
@@ -28,8 +28,8 @@ public final class AggregateTrades
     {
         final List<AggregateTrade> wanted = trades.stream()
             .filter((trade) -> query.isWanted(trade.firstTradeId(), trade.timeNs())).toList();
-        return null == lastForgotten ? query.page(wanted, -1, -1, -1) : query.page(
-            wanted, lastForgotten.firstTradeId(), lastForgotten.lastTradeId(), lastForgotten.timeNs());
+        return null == lastEvicted ? query.page(wanted, -1, -1, -1) : query.page(
+            wanted, lastEvicted.firstTradeId(), lastEvicted.lastTradeId(), lastEvicted.timeNs());
     }
 
     /** The newest aggregate, which the next trade may still extend; null before the first trade. */
@@ -56,7 +56,7 @@ public final class AggregateTrades
         takerOrderId = arrivingOrderId;
         if (trades.size() == maxTrades)
         {
-            lastForgotten = trades.removeFirst();
+            lastEvicted = trades.removeFirst();
         }
         trades.addLast(new AggregateTrade(
             trade.tradeId(), trade.tradeId(), trade.price(), trade.quantity(), trade.timeNs(), trade.buyerIsMaker()));
@@ -66,16 +66,16 @@ public final class AggregateTrades
     {
         image.each(trades, AggregateTrade.NONE, (trade) -> trade.image(image));
         takerOrderId = image.value(takerOrderId);
-        if (image.value(null != lastForgotten))
+        if (image.value(null != lastEvicted))
         {
-            lastForgotten = (null == lastForgotten ? AggregateTrade.NONE : lastForgotten).image(image);
+            lastEvicted = (null == lastEvicted ? AggregateTrade.NONE : lastEvicted).image(image);
         }
     }
 
     /** Marks the trades up to and including {@code last} as unavailable. */
-    void miss(final TradeView last)
+    void markMissing(final TradeView last)
     {
-        lastForgotten = new AggregateTrade(
+        lastEvicted = new AggregateTrade(
             last.tradeId(), last.tradeId(), last.price(), last.quantity(), last.timeNs(), last.buyerIsMaker());
     }
 }

@@ -45,8 +45,8 @@ public final class BookView
     private final int maxTrades;
     private final AtomicLong lastUpdateId = new AtomicLong();
     private long restoredEventSeq;
-    private long lastForgottenTradeId = -1;
-    private long lastForgottenTradeNs = -1;
+    private long lastEvictedTradeId = -1;
+    private long lastEvictedTradeNs = -1;
 
     /** The displayed quantity and the number of orders at one price. */
     private static final class Level
@@ -122,7 +122,7 @@ public final class BookView
     {
         return query.page(
             trades.stream().filter((trade) -> query.isWanted(trade.tradeId(), trade.timeNs())).toList(),
-            lastForgottenTradeId, lastForgottenTradeId, lastForgottenTradeNs);
+            lastEvictedTradeId, lastEvictedTradeId, lastEvictedTradeNs);
     }
 
     /** A live view; read it before the next event is applied. */
@@ -177,9 +177,9 @@ public final class BookView
     {
         if (trades.size() == maxTrades)
         {
-            final TradeView forgotten = trades.removeFirst();
-            lastForgottenTradeId = forgotten.tradeId();
-            lastForgottenTradeNs = forgotten.timeNs();
+            final TradeView evicted = trades.removeFirst();
+            lastEvictedTradeId = evicted.tradeId();
+            lastEvictedTradeNs = evicted.timeNs();
         }
         trades.addLast(trade);
         day.add(trade);
@@ -198,8 +198,8 @@ public final class BookView
     {
         restoredEventSeq = image.value(image.isReading() ? 0 : eventSeq);
         lastUpdateId.setRelease(image.value(lastUpdateId()));
-        lastForgottenTradeId = image.value(lastForgottenTradeId);
-        lastForgottenTradeNs = image.value(lastForgottenTradeNs);
+        lastEvictedTradeId = image.value(lastEvictedTradeId);
+        lastEvictedTradeNs = image.value(lastEvictedTradeNs);
         image.each(trades, TradeView.NONE, (trade) -> trade.image(image));
         aggregateTrades.image(image);
         day.image(image);
@@ -208,14 +208,14 @@ public final class BookView
     }
 
     /** Marks the trades up to and including {@code last} as unavailable. */
-    void miss(final TradeView last)
+    void markMissing(final TradeView last)
     {
-        lastForgottenTradeId = last.tradeId();
-        lastForgottenTradeNs = last.timeNs();
-        aggregateTrades.miss(last);
-        day.miss(last);
-        fiveMinutes.miss(last);
-        candles.miss(last);
+        lastEvictedTradeId = last.tradeId();
+        lastEvictedTradeNs = last.timeNs();
+        aggregateTrades.markMissing(last);
+        day.markMissing(last);
+        fiveMinutes.markMissing(last);
+        candles.markMissing(last);
     }
 
     /** Takes over the contents of another book, which must not be used afterwards. */
@@ -230,7 +230,7 @@ public final class BookView
         candles = other.candles;
         lastUpdateId.setRelease(other.lastUpdateId());
         restoredEventSeq = other.restoredEventSeq;
-        lastForgottenTradeId = other.lastForgottenTradeId;
-        lastForgottenTradeNs = other.lastForgottenTradeNs;
+        lastEvictedTradeId = other.lastEvictedTradeId;
+        lastEvictedTradeNs = other.lastEvictedTradeNs;
     }
 }

@@ -12,7 +12,7 @@ final class CandleSeries
     /** Each eviction drops one in this many of the retained candles. */
     private static final int DROPPED_PART = 8;
 
-    private final List<TradeSums> candles = new ArrayList<>(2);
+    private final List<CandleAccumulator> candles = new ArrayList<>(2);
     private final long lengthMs;
     private final int maxCandles;
     private long keptFromMs = Long.MIN_VALUE;
@@ -44,13 +44,13 @@ final class CandleSeries
     boolean add(final long timeMs, final TradeView trade)
     {
         final long beginMs = timeMs - Math.floorMod(timeMs, lengthMs);
-        final TradeSums last = candles.isEmpty() ? null : candles.get(candles.size() - 1);
+        final CandleAccumulator last = candles.isEmpty() ? null : candles.get(candles.size() - 1);
         if (null != last && beginMs <= last.beginMs)
         {
             last.add(trade);
             return false;
         }
-        final TradeSums next = new TradeSums(beginMs, trade.price());
+        final CandleAccumulator next = new CandleAccumulator(beginMs, trade.price());
         next.add(trade);
         candles.add(next);
         return true;
@@ -64,9 +64,9 @@ final class CandleSeries
     /** Evicts a batch of the oldest candles and returns their number. */
     int dropOldest()
     {
-        final List<TradeSums> dropped = candles.subList(0, Math.max(1, candles.size() / DROPPED_PART));
+        final List<CandleAccumulator> dropped = candles.subList(0, Math.max(1, candles.size() / DROPPED_PART));
         final int count = dropped.size();
-        final TradeSums last = dropped.get(count - 1);
+        final CandleAccumulator last = dropped.get(count - 1);
         keptFromMs = last.beginMs + lengthMs;
         previousPrice = last.closePrice;
         dropped.clear();
@@ -100,7 +100,7 @@ final class CandleSeries
     }
 
     /** Merges the candles from {@code index} on that open before {@code endMs}. Returns the next index. */
-    int addTo(final TradeSums sums, final int index, final long endMs)
+    int addTo(final CandleAccumulator sums, final int index, final long endMs)
     {
         int next = index;
         while (next < candles.size() && candles.get(next).beginMs < endMs)
@@ -112,13 +112,13 @@ final class CandleSeries
 
     void image(final ModelImage image)
     {
-        image.each(candles, new TradeSums(0, 0), (sums) -> TradeSums.image(image, sums));
+        image.each(candles, new CandleAccumulator(0, 0), (sums) -> CandleAccumulator.image(image, sums));
         keptFromMs = image.value(keptFromMs);
         previousPrice = image.value(previousPrice);
     }
 
     /** Marks the candles up to and including the one at {@code timeMs} as unavailable. */
-    void miss(final long timeMs, final long price)
+    void markMissing(final long timeMs, final long price)
     {
         keptFromMs = timeMs - Math.floorMod(timeMs, lengthMs) + lengthMs;
         previousPrice = price;

@@ -99,7 +99,7 @@ public final class Candles
         while (beginMs <= lastBeginMs && candles.size() < limit)
         {
             final long nextMs = interval.shift(beginMs, 1, offsetMs);
-            final TradeSums sums = new TradeSums(beginMs, price);
+            final CandleAccumulator sums = new CandleAccumulator(beginMs, price);
             index = series.addTo(sums, index, nextMs);
             candles.add(sums.toCandle(nextMs - 1));
             price = sums.closePrice;
@@ -129,7 +129,7 @@ public final class Candles
      */
     public TradeSummary since(final long openMs, final long closeMs)
     {
-        TradeSums sums = null;
+        CandleAccumulator sums = null;
         long previousPrice = 0;
         long beginMs = openMs;
         for (int i = 0; i < lengths.size(); i++)
@@ -146,7 +146,7 @@ public final class Candles
                 if (isBegin)
                 {
                     previousPrice = series.priceBefore(index);
-                    sums = new TradeSums(beginMs, previousPrice);
+                    sums = new CandleAccumulator(beginMs, previousPrice);
                 }
                 series.addTo(sums, index, endMs);
                 beginMs = Math.max(beginMs, endMs);
@@ -166,10 +166,10 @@ public final class Candles
     }
 
     /** Marks the trades up to and including {@code last} as unavailable. */
-    void miss(final TradeView last)
+    void markMissing(final TradeView last)
     {
         firstTradeMs = 0;
         lastTradeMs = TimeUnit.NANOSECONDS.toMillis(last.timeNs());
-        lengths.forEach((series) -> series.miss(lastTradeMs, last.price()));
+        lengths.forEach((series) -> series.markMissing(lastTradeMs, last.price()));
     }
 }

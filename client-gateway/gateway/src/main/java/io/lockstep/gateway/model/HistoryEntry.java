@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-/** An entry of a {@link History}, such as a closed order or a trade. */
+/** An entry of a {@link BoundedHistory}, such as a closed order or a trade. */
 interface HistoryEntry
 {
     /** The id by which entries are paged, such as the order id or trade id. */

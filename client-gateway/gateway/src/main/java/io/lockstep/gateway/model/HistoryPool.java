@@ -14,7 +14,7 @@ final class HistoryPool<T extends HistoryEntry>
     private final int maxEntriesOfOne;
     private final int maxEntries;
     /** Indexed by length: the least recently changed history in the circular list of all histories of that length. */
-    private final List<History<T>> byLength = new ArrayList<>();
+    private final List<BoundedHistory<T>> byLength = new ArrayList<>();
     private int entryCount;
 
     HistoryPool(final int maxEntriesOfOne, final int maxEntries)
@@ -29,7 +29,7 @@ final class HistoryPool<T extends HistoryEntry>
     }
 
     /** Adds an entry. Returns the evicted entry, which may come from any history, or null. */
-    T add(final History<T> history, final T entry)
+    T add(final BoundedHistory<T> history, final T entry)
     {
         unlink(history);
         history.add(entry);
@@ -42,16 +42,17 @@ final class HistoryPool<T extends HistoryEntry>
         return entryCount > maxEntries ? drop(longest()) : null;
     }
 
-    void remove(final History<T> history)
+    void remove(final BoundedHistory<T> history)
     {
         unlink(history);
         entryCount -= history.size();
     }
 
     /** Saves a history, or loads one into an empty history. Returns that history. */
-    History<T> image(final ModelImage image, final History<T> history, final T nothing, final UnaryOperator<T> entry)
+    BoundedHistory<T> image(
+        final ModelImage image, final BoundedHistory<T> history, final T placeholder, final UnaryOperator<T> entry)
     {
-        history.image(image, nothing, entry);
+        history.image(image, placeholder, entry);
         if (image.isReading())
         {
             entryCount += history.size();
@@ -60,7 +61,7 @@ final class HistoryPool<T extends HistoryEntry>
         return history;
     }
 
-    private History<T> longest()
+    private BoundedHistory<T> longest()
     {
         while (null == byLength.get(byLength.size() - 1))
         {
@@ -69,7 +70,7 @@ final class HistoryPool<T extends HistoryEntry>
         return byLength.get(byLength.size() - 1);
     }
 
-    private T drop(final History<T> history)
+    private T drop(final BoundedHistory<T> history)
     {
         unlink(history);
         final T dropped = history.dropOldest();
@@ -78,7 +79,7 @@ final class HistoryPool<T extends HistoryEntry>
         return dropped;
     }
 
-    private void link(final History<T> history)
+    private void link(final BoundedHistory<T> history)
     {
         final int length = history.size();
         if (0 == length)
@@ -89,7 +90,7 @@ final class HistoryPool<T extends HistoryEntry>
         {
             byLength.add(null);
         }
-        final History<T> first = byLength.get(length);
+        final BoundedHistory<T> first = byLength.get(length);
         history.next = null == first ? history : first;
         history.previous = null == first ? history : first.previous;
         history.previous.next = history;
@@ -97,7 +98,7 @@ final class HistoryPool<T extends HistoryEntry>
         byLength.set(length, history.next);
     }
 
-    private void unlink(final History<T> history)
+    private void unlink(final BoundedHistory<T> history)
     {
         final int length = history.size();
         if (0 == length)

@@ -56,19 +56,19 @@ public record HistoryQuery(
      * Builds a page from a market's retained trades or aggregate trades.
      *
      * @param wanted all matching entries, oldest first.
-     * @param forgottenId id of the newest evicted entry; negative if none was evicted.
+     * @param evictedId id of the newest evicted entry; negative if none was evicted.
      * @param lastTradeId id of that entry's last fill.
-     * @param forgottenNs epoch time of that entry.
+     * @param evictedNs epoch time of that entry.
      */
     <T> HistoryPage<T> page(
-        final List<T> wanted, final long forgottenId, final long lastTradeId, final long forgottenNs)
+        final List<T> wanted, final long evictedId, final long lastTradeId, final long evictedNs)
     {
-        final boolean isLacking = forgottenId >= 0 && isWanted(forgottenId, Math.min(forgottenNs, endNs)) &&
+        final boolean isLacking = evictedId >= 0 && isWanted(evictedId, Math.min(evictedNs, endNs)) &&
             (isOldestFirst || wanted.size() < limit);
         final int size = Math.min(limit, wanted.size());
         final int first = isOldestFirst ? 0 : wanted.size() - size;
         return new HistoryPage<>(
-            wanted.subList(first, first + size), !isLacking, lastTradeId, forgottenNs, 0);
+            wanted.subList(first, first + size), !isLacking, lastTradeId, evictedNs, 0);
     }
 
     boolean isWanted(final HistoryEntry entry)

@@ -25,7 +25,7 @@ public final class ModelImage
     private final UnsafeBuffer read;
     private int format = FORMAT;
     private int position;
-    private MissingHistory lastMissing;
+    private HistoryGap lastMissing;
 
     private ModelImage(final boolean isReading, final ExpandableArrayBuffer written, final UnsafeBuffer read)
     {
@@ -85,7 +85,7 @@ public final class ModelImage
     }
 
     /** Interns the value: after a start from a node snapshot, all accounts lack the same history. */
-    MissingHistory shared(final MissingHistory missing)
+    HistoryGap shared(final HistoryGap missing)
     {
         if (!missing.equals(lastMissing))
         {
@@ -164,10 +164,10 @@ public final class ModelImage
     /**
      * Writes a collection, or reads items and adds them to it.
      *
-     * @param nothing the placeholder passed to {@code item} when reading.
+     * @param placeholder the placeholder passed to {@code item} when reading.
      * @param item writes an item and returns it, or reads one.
      */
-    <T> void each(final Collection<T> items, final T nothing, final UnaryOperator<T> item)
+    <T> void each(final Collection<T> items, final T placeholder, final UnaryOperator<T> item)
     {
         final int count = value(items.size());
         if (isReading)
@@ -175,7 +175,7 @@ public final class ModelImage
             final List<T> found = new ArrayList<>();
             for (int i = 0; i < count; i++)
             {
-                found.add(item.apply(nothing));
+                found.add(item.apply(placeholder));
             }
             items.addAll(found);
         }

@@ -19,7 +19,7 @@ public final class ModelReader
         final ModelWriter.Part part = ModelWriter.Part.values()[image.value(0)];
         if (hasBegun != (ModelWriter.Part.COMMON != part) || hasEnded)
         {
-            throw new IllegalArgumentException("a part is missing before " + part);
+            throw new IllegalArgumentException("saved read model is incomplete: unexpected part " + part);
         }
         image.format(format);
         switch (part)
@@ -29,7 +29,8 @@ public final class ModelReader
                 format = image.value(0);
                 if (format < 1 || format > ModelImage.FORMAT)
                 {
-                    throw new IllegalArgumentException("format " + format + ", expected 1 to " + ModelImage.FORMAT);
+                    throw new IllegalArgumentException(
+                        "saved read model has format version " + format + ", expected 1 to " + ModelImage.FORMAT);
                 }
                 image.format(format);
                 state.image(image);
@@ -68,7 +69,7 @@ public final class ModelReader
     {
         if (!hasEnded)
         {
-            throw new IllegalArgumentException("the end is missing");
+            throw new IllegalArgumentException("saved read model is truncated: the END part is missing");
         }
         return model;
     }

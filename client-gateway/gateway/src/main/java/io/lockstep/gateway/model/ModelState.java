@@ -22,7 +22,7 @@ final class ModelState
 
     final OrderStore orders;
     final OrderRates orderRates = new OrderRates();
-    final AccountMoney.Pools moneyPools = new AccountMoney.Pools();
+    final FundingHistory.Pools moneyPools = new FundingHistory.Pools();
     /** In creation order. Accounts are never removed. */
     final List<AccountView> accounts = new ArrayList<>();
     /** The collectors of the mass cancels in progress, by account id. */
@@ -31,7 +31,7 @@ final class ModelState
     ReferenceData referenceData = ReferenceData.EMPTY;
     /** The open orders that a {@link ModelWriter} has yet to write; null while there are none. */
     OpenOrderCursor cursor;
-    MissingHistory missing;
+    HistoryGap missing;
     long revenueAccountId;
     long chainId;
     long eventSeq;
@@ -129,7 +129,7 @@ final class ModelState
         versionGapCount = image.value(versionGapCount);
         chainId = image.value(chainId);
         revenueAccountId = image.value(revenueAccountId);
-        missing = MissingHistory.image(image, missing);
+        missing = HistoryGap.image(image, missing);
         referenceData = ReferenceDataCodec.image(image, referenceData);
         orderRates.image(image);
         final List<Map.Entry<FeeKey, FeeRates>> known = new ArrayList<>(fees.entrySet());

@@ -58,7 +58,7 @@ public final class ModelWriter
     {
         if (isOverrun())
         {
-            throw new IllegalStateException("the model has changed too fast to be written");
+            throw new IllegalStateException("cannot save the read model: the copy-on-write buffer overflowed");
         }
         last = next();
         image.value(last.ordinal());

@@ -16,7 +16,7 @@ final class OpenOrderCursor
     private final OrderStore orders;
     private final long accountId;
     private final long eventSeq;
-    private final Iterator<AccountMarket> markets;
+    private final Iterator<AccountMarketView> markets;
     private final ModelImage copies = ModelImage.empty();
     private OrderView next;
     /** Bounds the iteration over a market whose order list keeps growing. */

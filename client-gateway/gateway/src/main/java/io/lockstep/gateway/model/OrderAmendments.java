@@ -13,7 +13,7 @@ public final class OrderAmendments
     /** The first format version that stores amendments. */
     private static final int FIRST_FORMAT = 4;
 
-    private final Long2ObjectHashMap<History<OrderAmendment>> byOrderId = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<BoundedHistory<OrderAmendment>> byOrderId = new Long2ObjectHashMap<>();
     private final HistoryPool<OrderAmendment> pool = new HistoryPool<>(MAX_OF_ORDER, MAX_OF_ALL_ORDERS);
     /** Upper bounds for orders loaded without their amendments: from a node snapshot or an older format. */
     private long lastMissingOrderId;
@@ -25,7 +25,7 @@ public final class OrderAmendments
      */
     public List<OrderAmendment> of(final long orderId, final long fromEventSeq, final int limit)
     {
-        final History<OrderAmendment> known = byOrderId.get(orderId);
+        final BoundedHistory<OrderAmendment> known = byOrderId.get(orderId);
         return null == known ? List.of() : known.entries().stream()
             .filter((amendment) -> amendment.eventSeq() >= fromEventSeq).limit(limit).toList();
     }
@@ -33,7 +33,7 @@ public final class OrderAmendments
     /** The event sequence up to which an order's amendments may be missing; 0 if they are complete. */
     public long lastMissing(final long orderId)
     {
-        final History<OrderAmendment> known = byOrderId.get(orderId);
+        final BoundedHistory<OrderAmendment> known = byOrderId.get(orderId);
         return Math.max(
             orderId <= lastMissingOrderId ? lastMissingEventSeq : 0, null == known ? 0 : known.highestDroppedId());
     }
@@ -45,13 +45,13 @@ public final class OrderAmendments
 
     void add(final long orderId, final OrderAmendment amendment)
     {
-        pool.add(byOrderId.computeIfAbsent(orderId, (id) -> new History<>()), amendment);
+        pool.add(byOrderId.computeIfAbsent(orderId, (id) -> new BoundedHistory<>()), amendment);
     }
 
     /** Drops the amendments of an evicted order. */
-    void forget(final long orderId)
+    void evict(final long orderId)
     {
-        final History<OrderAmendment> known = byOrderId.remove(orderId);
+        final BoundedHistory<OrderAmendment> known = byOrderId.remove(orderId);
         if (null != known)
         {
             pool.remove(known);
@@ -59,7 +59,7 @@ public final class OrderAmendments
     }
 
     /** Records that an order was loaded without its earlier amendments. */
-    void miss(final OrderView order)
+    void markMissing(final OrderView order)
     {
         lastMissingOrderId = Math.max(lastMissingOrderId, order.orderId());
         lastMissingEventSeq = Math.max(lastMissingEventSeq, order.updateEventSeq());
@@ -82,14 +82,14 @@ public final class OrderAmendments
         {
             if (image.isReading())
             {
-                miss(order);
+                markMissing(order);
             }
             return;
         }
         if (image.value(byOrderId.containsKey(order.orderId())))
         {
             pool.image(
-                image, byOrderId.computeIfAbsent(order.orderId(), (id) -> new History<>()), OrderAmendment.NONE,
+                image, byOrderId.computeIfAbsent(order.orderId(), (id) -> new BoundedHistory<>()), OrderAmendment.NONE,
                 (amendment) -> amendment.image(image));
         }
     }

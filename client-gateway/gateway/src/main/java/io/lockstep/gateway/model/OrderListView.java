@@ -24,7 +24,7 @@ public final class OrderListView
     private final long createTimeNs;
     private final int orderCount;
     private final List<OrderState> orders = new ArrayList<>(2);
-    private int endedCount;
+    private int closedCount;
     private long updateTimeNs;
 
     OrderListView(final OrderListCreatedDecoder created, final long timeNs)
@@ -78,7 +78,7 @@ public final class OrderListView
         for (final OrderState order : orders)
         {
             list.add(order);
-            list.onEnded(Math.max(list.updateTimeNs, order.updateTimeNs()));
+            list.onOrderClosed(Math.max(list.updateTimeNs, order.updateTimeNs()));
         }
         return list;
     }
@@ -88,7 +88,7 @@ public final class OrderListView
     {
         final OrderListView copy = new OrderListView(
             orderListId, accountId, instrumentId, contingencyType, clientListId, orderCount, createTimeNs);
-        copy.endedCount = endedCount;
+        copy.closedCount = closedCount;
         copy.updateTimeNs = updateTimeNs;
         orders.forEach((order) -> copy.add(copier.apply(order)));
         return copy;
@@ -104,7 +104,7 @@ public final class OrderListView
             image.value(known.orderListId), image.value(known.accountId), image.value(known.instrumentId),
             ContingencyType.get(image.code(known.contingencyType.value())), image.text(known.clientListId),
             image.value(known.orderCount), image.value(known.createTimeNs));
-        list.endedCount = image.value(known.endedCount);
+        list.closedCount = image.value(known.closedCount);
         list.updateTimeNs = image.value(known.updateTimeNs);
         list.orders.addAll(known.orders);
         image.each(list.orders, OrderCodec.BLANK, (order) ->
@@ -132,9 +132,9 @@ public final class OrderListView
         orders.add(order);
     }
 
-    void onEnded(final long timeNs)
+    void onOrderClosed(final long timeNs)
     {
-        endedCount++;
+        closedCount++;
         updateTimeNs = timeNs;
     }
 
@@ -173,11 +173,11 @@ public final class OrderListView
     /** The Binance API's name for the list's status; REJECT if its pending orders could not be placed. */
     public String statusName()
     {
-        return !isDone() ? "EXECUTING" : orders.stream().anyMatch(OrderListView::isRefused) ? "REJECT" : "ALL_DONE";
+        return !isDone() ? "EXECUTING" : orders.stream().anyMatch(OrderListView::isRejected) ? "REJECT" : "ALL_DONE";
     }
 
     /** Whether a pending order was rejected on activation. An order that was activated has a working time. */
-    private static boolean isRefused(final OrderState order)
+    private static boolean isRejected(final OrderState order)
     {
         return switch (order.closeReason())
         {
@@ -213,6 +213,6 @@ public final class OrderListView
     /** Whether all orders of the list are closed. */
     public boolean isDone()
     {
-        return orderCount == endedCount;
+        return orderCount == closedCount;
     }
 }

@@ -21,10 +21,10 @@ import java.util.function.Predicate;
 public final class OrderLists
 {
     /** Closed lists retained across all accounts. */
-    static final int MAX_ENDED_LISTS = 100_000;
+    static final int MAX_CLOSED_LISTS = 100_000;
 
     private static final NavigableMap<Long, OrderListView> NO_LISTS = new TreeMap<>();
-    private static final MissingHistory NOTHING = new MissingHistory(0, 0, 0, 0);
+    private static final HistoryGap NOTHING = new HistoryGap(0, 0, 0, 0);
     /** The first format version that stores the bounds of evicted lists. */
     private static final int SINCE_BOUNDS = 4;
 
@@ -34,14 +34,14 @@ public final class OrderLists
     private final Queue<OrderListView> ended = new PriorityQueue<>(
         Comparator.comparingLong(OrderListView::updateTimeNs).thenComparingLong(OrderListView::orderListId));
     /** By account id: the upper bounds of its evicted lists. The time is when a list was placed. */
-    private final Long2ObjectHashMap<MissingHistory> missing = new Long2ObjectHashMap<>();
-    private final int maxEndedLists;
+    private final Long2ObjectHashMap<HistoryGap> missing = new Long2ObjectHashMap<>();
+    private final int maxClosedLists;
     private OrderListView arriving;
     private int count;
 
-    OrderLists(final int maxEndedLists)
+    OrderLists(final int maxClosedLists)
     {
-        this.maxEndedLists = maxEndedLists;
+        this.maxClosedLists = maxClosedLists;
     }
 
     void created(final OrderListCreatedDecoder event, final long timeNs)
@@ -73,13 +73,13 @@ public final class OrderLists
         {
             return null;
         }
-        list.onEnded(timeNs);
+        list.onOrderClosed(timeNs);
         if (!list.isDone())
         {
             return null;
         }
         ended.add(list);
-        if (ended.size() > maxEndedLists)
+        if (ended.size() > maxClosedLists)
         {
             drop(ended.remove());
         }
@@ -108,8 +108,8 @@ public final class OrderLists
             byAccount.remove(list.accountId());
         }
         count--;
-        final MissingHistory before = missing.getOrDefault(list.accountId(), NOTHING);
-        missing.put(list.accountId(), new MissingHistory(
+        final HistoryGap before = missing.getOrDefault(list.accountId(), NOTHING);
+        missing.put(list.accountId(), new HistoryGap(
             Math.max(before.orderId(), list.orderListId()), 0, Math.max(before.timeNs(), list.createTimeNs()),
             Math.max(before.eventSeq(), list.eventSeq())));
     }
@@ -149,7 +149,7 @@ public final class OrderLists
         final int size = Math.min(query.limit(), wanted.size());
         final int first = query.isOldestFirst() ? 0 : wanted.size() - size;
         final List<OrderListView> page = wanted.subList(first, first + size);
-        final MissingHistory bound = missing.getOrDefault(accountId, NOTHING);
+        final HistoryGap bound = missing.getOrDefault(accountId, NOTHING);
         final boolean isLacking = missing.containsKey(accountId) &&
             query.isWanted(bound.orderId(), Math.min(bound.timeNs(), query.endNs())) &&
             (query.isOldestFirst() || size < query.limit() || bound.orderId() > page.get(0).orderListId());
@@ -163,17 +163,17 @@ public final class OrderLists
     void image(
         final ModelImage image,
         final long accountId,
-        final MissingHistory untilImage,
+        final HistoryGap untilImage,
         final LongFunction<OrderView> kept)
     {
         final List<OrderListView> lists = new ArrayList<>(of(accountId).values());
         image.each(lists, OrderListView.NONE, (list) -> OrderListView.image(image, list, kept));
-        final MissingHistory known = missing.get(accountId);
-        final MissingHistory bound = image.isSince(SINCE_BOUNDS) ? MissingHistory.image(image, known) :
+        final HistoryGap known = missing.get(accountId);
+        final HistoryGap bound = image.isSince(SINCE_BOUNDS) ? HistoryGap.image(image, known) :
             image.value(null != known) ? untilImage : null;
         if (image.isReading() && null != bound)
         {
-            miss(accountId, bound);
+            markMissing(accountId, bound);
         }
         if (image.isReading())
         {
@@ -200,7 +200,7 @@ public final class OrderLists
     }
 
     /** Marks an account's lists up to the given bounds as unavailable. */
-    void miss(final long accountId, final MissingHistory history)
+    void markMissing(final long accountId, final HistoryGap history)
     {
         missing.put(accountId, history);
     }

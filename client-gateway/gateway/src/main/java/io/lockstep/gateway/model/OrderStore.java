@@ -30,11 +30,11 @@ final class OrderStore implements OrderListener
 
     final OrderProjection projection = new OrderProjection(this);
     final OrderAmendments amendments = new OrderAmendments();
-    final OrderLists lists = new OrderLists(OrderLists.MAX_ENDED_LISTS);
+    final OrderLists lists = new OrderLists(OrderLists.MAX_CLOSED_LISTS);
     private final ModelState state;
     private final HashIndex<OrderView> closedById = new HashIndex<>(OrderView::orderId);
     private final ClientOrderIdIndex byClientOrderId = new ClientOrderIdIndex();
-    private final HistoryPool<OrderEntry> closedOrders;
+    private final HistoryPool<OrderHistoryEntry> closedOrders;
     private final HistoryPool<AccountTrade> accountTrades;
     private long accountMarketCount;
     /** The fill currently being applied. */
@@ -107,7 +107,7 @@ final class OrderStore implements OrderListener
         projection.onTrade(event, side);
     }
 
-    private AccountMarket marketOf(final OrderView order)
+    private AccountMarketView marketOf(final OrderView order)
     {
         return state.accountOf(order.accountId()).market(order.instrumentId());
     }
@@ -149,15 +149,15 @@ final class OrderStore implements OrderListener
     @Override
     public void onClosed(final OrderView order)
     {
-        final AccountMarket market = marketOf(order);
+        final AccountMarketView market = marketOf(order);
         market.openOrders.remove(order);
         closedById.add(order);
-        final OrderEntry evicted = market.add(closedOrders, order);
+        final OrderHistoryEntry evicted = market.add(closedOrders, order);
         if (null != evicted)
         {
             closedById.remove(evicted.order());
             byClientOrderId.remove(evicted.order());
-            amendments.forget(evicted.orderId());
+            amendments.evict(evicted.orderId());
         }
         final OrderListView done = lists.ended(order.orderId(), state.clusterTimeNs);
         if (null != done)
@@ -179,7 +179,7 @@ final class OrderStore implements OrderListener
     {
         image.each(new ArrayList<>(account.markets()), null, (known) ->
         {
-            final AccountMarket market = account.market(image.value(null == known ? 0 : known.instrumentId));
+            final AccountMarketView market = account.market(image.value(null == known ? 0 : known.instrumentId));
             final List<OrderView> open = new ArrayList<>();
             if (hasOpenOrders)
             {
@@ -193,7 +193,7 @@ final class OrderStore implements OrderListener
         // Every order causes an event, so the last event sequence is an upper bound for order ids.
         final long lastSeq = account.restoredEventSeq();
         lists.image(
-            image, account.accountId(), new MissingHistory(lastSeq, 0, state.clusterTimeNs, lastSeq), this::order);
+            image, account.accountId(), new HistoryGap(lastSeq, 0, state.clusterTimeNs, lastSeq), this::order);
     }
 
     private OrderView image(final ModelImage image, final OrderView known)
@@ -247,7 +247,7 @@ final class OrderStore implements OrderListener
             final OrderView order = projection.order(list.orderListId() + i);
             if (null == order)
             {
-                list.onEnded(list.updateTimeNs());
+                list.onOrderClosed(list.updateTimeNs());
             }
             else
             {

@@ -17,7 +17,7 @@ final class PageCollector<T extends HistoryEntry>
     private final List<T> entries = new ArrayList<>();
     private final List<Source<T>> sources = new ArrayList<>();
 
-    private record Source<T extends HistoryEntry>(History<T> history, boolean hasAllWanted)
+    private record Source<T extends HistoryEntry>(BoundedHistory<T> history, boolean hasAllWanted)
     {
     }
 
@@ -39,7 +39,7 @@ final class PageCollector<T extends HistoryEntry>
     }
 
     /** Adds a history. Unless it is known to have all wanted entries, its evictions can make the page incomplete. */
-    void add(final History<T> history, final boolean hasAllWanted)
+    void add(final BoundedHistory<T> history, final boolean hasAllWanted)
     {
         history.entries().forEach(this::add);
         sources.add(new Source<>(history, hasAllWanted));
@@ -63,7 +63,7 @@ final class PageCollector<T extends HistoryEntry>
         long droppedEventSeq = 0;
         for (final Source<T> source : sources)
         {
-            final History<T> history = source.history();
+            final BoundedHistory<T> history = source.history();
             isWhole &= source.hasAllWanted() || !history.mayHaveDropped(query, oldest);
             droppedId = Math.max(droppedId, history.highestDroppedId());
             droppedNs = Math.max(droppedNs, history.lastDroppedNs());

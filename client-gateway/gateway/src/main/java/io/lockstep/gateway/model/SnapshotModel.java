@@ -48,7 +48,7 @@ public final class SnapshotModel
     private final SnapshotEndDecoder end = new SnapshotEndDecoder();
     private final ReadModel model = new ReadModel();
     private final ModelState state = model.state();
-    private MissingHistory missing;
+    private HistoryGap missing;
     private long eventPosition;
     private long chainHash;
     private long recordCount;
@@ -71,7 +71,7 @@ public final class SnapshotModel
         final int templateId = header.templateId();
         if (hasBegun() == (SnapshotBeginDecoder.TEMPLATE_ID == templateId) || isWhole)
         {
-            throw new IllegalArgumentException("record " + templateId + " is at the wrong place");
+            throw new IllegalArgumentException("snapshot record is out of order: templateId=" + templateId);
         }
         recordCount++;
         switch (templateId)
@@ -94,7 +94,8 @@ public final class SnapshotModel
                 isWhole = end.wrap(buffer, body, length, version).recordCount() == recordCount - 2;
                 if (!isWhole)
                 {
-                    throw new IllegalArgumentException(end.recordCount() + " records expected, " + recordCount);
+                    throw new IllegalArgumentException(
+                        "snapshot declares " + end.recordCount() + " records, but has " + (recordCount - 2));
                 }
             }
             default ->
@@ -143,7 +144,7 @@ public final class SnapshotModel
     {
         eventPosition = record.eventPosition();
         chainHash = record.chainHash();
-        missing = new MissingHistory(
+        missing = new HistoryGap(
             record.nextOrderId() - 1, record.nextTradeId() - 1, record.lastTimeNs(), record.eventSeq());
         state.chainId = record.chainId();
         state.revenueAccountId = REVENUE_ACCOUNT_ID;
@@ -169,14 +170,16 @@ public final class SnapshotModel
         if (null != known.instrument(restored.symbol()) || restored.compactSymbol().isEmpty())
         {
             // On a name clash the older instrument keeps the compact symbol, but a snapshot has no creation order.
-            throw new IllegalArgumentException("the name of " + restored.symbol() + " depends on older events");
+            throw new IllegalArgumentException(
+                "the compact symbol of " + restored.symbol() + " depends on events before the snapshot");
         }
         final long lastTicks = record.lastTradePriceTicks();
         state.referenceData = known.with(restored);
         final BookView book = state.bookOf(restored.instrumentId());
         if (InstrumentRecordDecoder.lastTradePriceTicksNullValue() != lastTicks)
         {
-            book.miss(new TradeView(missing.tradeId(), lastTicks * record.tickSize(), 0, 0, missing.timeNs(), false));
+            book.markMissing(
+                new TradeView(missing.tradeId(), lastTicks * record.tickSize(), 0, 0, missing.timeNs(), false));
         }
     }
 
@@ -184,8 +187,8 @@ public final class SnapshotModel
     {
         final AccountView restored = state.accountOf(record.accountId());
         restored.change(record.accountStatus(), record.feeGroupId());
-        restored.money().miss(missing);
-        model.orderLists().miss(record.accountId(), missing);
+        restored.money().markMissing(missing);
+        model.orderLists().markMissing(record.accountId(), missing);
     }
 
     private void onBalance(final BalanceRecordDecoder record)
@@ -247,7 +250,7 @@ public final class SnapshotModel
         trailingDelta = 0;
         isPending = false;
         state.orders.restore(restored);
-        state.orders.amendments.miss(restored);
+        state.orders.amendments.markMissing(restored);
     }
 
     /** A list record follows the records of its orders, and at least one of them is open. */

@@ -107,7 +107,7 @@ final class TradeWindow
     void add(final TradeView trade)
     {
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(trade.timeNs());
-        forget(timeMs);
+        evict(timeMs);
         fitSlices();
         Slice last = slices.peekLast();
         if (null == last || timeMs >> sliceBits > last.lastMs >> sliceBits)
@@ -133,7 +133,7 @@ final class TradeWindow
     TradeSummary summary(final long nowMs)
     {
         final long closeMs = slices.isEmpty() ? nowMs : Math.max(nowMs, slices.getLast().lastMs);
-        forget(closeMs);
+        evict(closeMs);
         final long openMs = Math.max(closeMs - lengthMs, beginMs);
         if (slices.isEmpty())
         {
@@ -149,7 +149,7 @@ final class TradeWindow
     }
 
     /** Evicts the slices that begin before the window. */
-    private void forget(final long closeMs)
+    private void evict(final long closeMs)
     {
         for (Slice first = slices.peekFirst();
             null != first && first.firstMs < closeMs - lengthMs;
@@ -220,7 +220,7 @@ final class TradeWindow
     }
 
     /** Marks the trades up to and including {@code last} as unavailable. */
-    void miss(final TradeView last)
+    void markMissing(final TradeView last)
     {
         beginMs = TimeUnit.NANOSECONDS.toMillis(last.timeNs()) + 1;
         previousPrice = last.price();

@@ -282,7 +282,7 @@ public final class ApiKeyFile
         if (PropertiesText.parse(TextFile.decode(file.toString(), rest)).stream()
             .anyMatch((entry) -> isOf(oldName, entry.key())))
         {
-            throw new IOException(file + ": the lines of key " + oldName + " cannot be told from others; remove them");
+            throw new IOException(file + ": cannot isolate the lines of key " + oldName + "; remove them by hand");
         }
         if (null == added)
         {
@@ -371,7 +371,7 @@ public final class ApiKeyFile
         {
             if (null != secret)
             {
-                throw publicKey.refusal("stands beside a secret; a key has one or the other");
+                throw publicKey.refusal("conflicts with the key's secret; a key has only one of the two");
             }
             return PUBLIC_KEY.read(publicKey);
         }
@@ -386,7 +386,7 @@ public final class ApiKeyFile
         if (secret.isDecorated())
         {
             LOGGER.warn(secret.refusal(
-                "has quotes, a blank or a # that count as part of it; remove them unless clients sign with them too")
+                "contains quotes, a space or a #, which are part of the secret; remove them unless intended")
                 .getMessage());
         }
         return HmacSecret.of(secret.value());

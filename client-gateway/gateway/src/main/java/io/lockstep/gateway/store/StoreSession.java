@@ -35,7 +35,7 @@ final class StoreSession implements AutoCloseable
     private static final String SPECULATIVE_POLICY = "ConstantSpeculativeExecutionPolicy";
     private static final int PAGE_ROWS = 1_000;
     /** By default, ScyllaDB rejects a query that names more partitions than this. */
-    private static final int KEYS_AT_ONCE = 100;
+    private static final int KEYS_PER_QUERY = 100;
 
     private final Supplier<List<InetSocketAddress>> contacts;
     private final String datacenter;
@@ -137,13 +137,13 @@ final class StoreSession implements AutoCloseable
         }
         catch (final DriverException | SettingsException ex)
         {
-            LOGGER.info("no store at {}: {}", addresses, ex.getMessage());
+            LOGGER.info("cannot connect to the CQL store at {}: {}", addresses, ex.getMessage());
             return false;
         }
     }
 
     /** Runs a query given without the leading "SELECT". "KS." in it is replaced by the keyspace. */
-    PagedRows select(final String query, final Object... values)
+    PagedRowIterator select(final String query, final Object... values)
     {
         final SimpleStatement statement =
             SimpleStatement.newInstance("SELECT " + query.replace("KS.", keyspace + '.'), values);
@@ -152,7 +152,7 @@ final class StoreSession implements AutoCloseable
         {
             try
             {
-                return new PagedRows(open.executeAsync(statement));
+                return new PagedRowIterator(open.executeAsync(statement));
             }
             catch (final AllNodesFailedException ex)
             {
@@ -160,7 +160,7 @@ final class StoreSession implements AutoCloseable
                 {
                     throw ex;
                 }
-                return new PagedRows(session.executeAsync(statement));
+                return new PagedRowIterator(session.executeAsync(statement));
             }
         }
         catch (final DriverException ex)
@@ -174,9 +174,9 @@ final class StoreSession implements AutoCloseable
     {
         final List<Long> all = List.copyOf(keys);
         final List<Row> rows = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += KEYS_AT_ONCE)
+        for (int from = 0; from < all.size(); from += KEYS_PER_QUERY)
         {
-            select(query, List.copyOf(all.subList(from, Math.min(from + KEYS_AT_ONCE, all.size()))))
+            select(query, List.copyOf(all.subList(from, Math.min(from + KEYS_PER_QUERY, all.size()))))
                 .forEachRemaining(rows::add);
         }
         return rows;
@@ -185,7 +185,7 @@ final class StoreSession implements AutoCloseable
     /** Logs a store failure and returns the API error for the client, which omits the details. */
     static RuntimeException failure(final DriverException ex)
     {
-        LOGGER.warn("the store does not answer: {}", ex.getMessage());
+        LOGGER.warn("CQL store query failed: {}", ex.getMessage());
         return ApiErrors.busy("the store of older orders and trades does not answer");
     }
 

@@ -67,14 +67,15 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
     public List<AccountTrade> trades(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
         requireAll(dropped);
-        return oldestFirst(query, new StoredTrades(store).find(accountId, query, dropped, new Patience(clock)));
+        return oldestFirst(query, new StoredFillReader(store).find(accountId, query, dropped, new QueryTimeout(clock)));
     }
 
     @Override
     public List<OrderState> orders(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
         requireAll(dropped);
-        return oldestFirst(query, new StoredOrders(store).find(accountId, query, dropped, new Patience(clock)));
+        return oldestFirst(
+            query, new StoredOrderReader(store).find(accountId, query, dropped, new QueryTimeout(clock)));
     }
 
     @Override
@@ -89,12 +90,12 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
         return oldestFirst(query, marketOf(query, chainId, lastTradeId).aggregates());
     }
 
-    private StoredMarketTrades marketOf(final HistoryQuery query, final long chainId, final long lastTradeId)
+    private StoredTradeReader marketOf(final HistoryQuery query, final long chainId, final long lastTradeId)
     {
-        final long eventSeq = new TradeTimes(store, 0).eventSeqOf(lastTradeId);
+        final long eventSeq = new TradeTimeIndex(store, 0).eventSeqOf(lastTradeId);
         requireAll(new Dropped(chainId, eventSeq, 0));
-        return new StoredMarketTrades(
-            store, new Patience(clock), Coverage.require(store, eventSeq), query, lastTradeId);
+        return new StoredTradeReader(
+            store, new QueryTimeout(clock), HistoryCoverage.require(store, eventSeq), query, lastTradeId);
     }
 
     @Override
@@ -106,7 +107,8 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
         final Dropped dropped)
     {
         requireAll(dropped);
-        return new StoredMovements(store).find(accountId, isDeposit, query, filter, dropped, new Patience(clock));
+        return new StoredMovementReader(store)
+            .find(accountId, isDeposit, query, filter, dropped, new QueryTimeout(clock));
     }
 
     @Override
@@ -114,21 +116,23 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
         final long accountId, final int instrumentId, final String clientOrderId, final Dropped dropped)
     {
         requireAll(dropped);
-        return new StoredOrders(store).named(accountId, instrumentId, clientOrderId, dropped, new Patience(clock));
+        return new StoredOrderReader(store)
+            .findByClientOrderId(accountId, instrumentId, clientOrderId, dropped, new QueryTimeout(clock));
     }
 
     @Override
     public OrderState closedOrder(final long orderId, final long chainId)
     {
         requireAll(new Dropped(chainId, 0, 0));
-        return new StoredOrders(store).ended(List.of(orderId), Long.MAX_VALUE).get(orderId);
+        return new StoredOrderReader(store).closedOrders(List.of(orderId), Long.MAX_VALUE).get(orderId);
     }
 
     @Override
     public List<OrderListView> orderLists(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
         requireAll(dropped);
-        return oldestFirst(query, new EndedLists(store, accountId, dropped).find(query, null, new Patience(clock)));
+        return oldestFirst(
+            query, new StoredOrderListReader(store, accountId, dropped).find(query, null, new QueryTimeout(clock)));
     }
 
     @Override
@@ -136,10 +140,10 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
         final long accountId, final long orderListId, final String clientListId, final Dropped dropped)
     {
         requireAll(dropped);
-        final EndedLists lists = new EndedLists(store, accountId, dropped);
+        final StoredOrderListReader lists = new StoredOrderListReader(store, accountId, dropped);
         final HistoryQuery newest = HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1);
         final List<OrderListView> found = OrderState.NONE == orderListId ?
-            lists.find(newest, clientListId, new Patience(clock)) : lists.read(List.of(orderListId), newest, null);
+            lists.find(newest, clientListId, new QueryTimeout(clock)) : lists.read(List.of(orderListId), newest, null);
         return found.isEmpty() ? null : found.get(0);
     }
 
@@ -157,7 +161,7 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
             throw ApiErrors.busy("the store has the events up to " + progress.getLong(1) + ", this needs " +
                 (Long.MAX_VALUE == dropped.eventSeq() ? "later ones" : "those up to " + dropped.eventSeq()));
         }
-        Coverage.requireOrders(store, progress.getLong(1));
+        HistoryCoverage.requireOrders(store, progress.getLong(1));
     }
 
     private static <T> List<T> oldestFirst(final HistoryQuery query, final List<T> found)

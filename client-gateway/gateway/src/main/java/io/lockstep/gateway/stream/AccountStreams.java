@@ -25,7 +25,7 @@ import java.util.TreeSet;
 final class AccountStreams
 {
     private final StreamHub hub;
-    private final EventQueue queue;
+    private final StreamEventQueue queue;
     private final ReadModel model;
     private final List<ExecutionReport> stopReports = new ArrayList<>();
     private final List<ListStatus> lists = new ArrayList<>();
@@ -44,7 +44,7 @@ final class AccountStreams
     {
     }
 
-    AccountStreams(final StreamHub hub, final EventQueue queue, final ReadModel model)
+    AccountStreams(final StreamHub hub, final StreamEventQueue queue, final ReadModel model)
     {
         this.hub = hub;
         this.queue = queue;

@@ -16,7 +16,7 @@ final class MarketStreams
 {
     private final Instrument instrument;
     private final Outbox outbox;
-    private final EventQueue queue;
+    private final StreamEventQueue queue;
     private final BookView book;
     private final List<Topic> trades;
     private final List<Topic> aggregateTrades;
@@ -24,12 +24,12 @@ final class MarketStreams
     private final List<List<Topic>> fastDepths;
     private final List<List<Topic>> slowDepths;
     private final SnapshotStreams snapshots;
-    private final LevelsBefore levelsBefore;
+    private final LevelChangeDetector levelsBefore;
     private final LevelChanges fastChanges;
     private final LevelChanges slowChanges;
     private long lastAggregateId;
     /** The aggregate trade that the current command may still extend, or null. */
-    private AggregateTrade growing;
+    private AggregateTrade openAggregate;
     private BestPrices lastBestPrices;
 
     MarketStreams(
@@ -37,7 +37,7 @@ final class MarketStreams
         final BookView book,
         final StreamHub hub,
         final Outbox outbox,
-        final EventQueue queue)
+        final StreamEventQueue queue)
     {
         this.queue = queue;
         this.instrument = instrument;
@@ -50,7 +50,7 @@ final class MarketStreams
         this.slowDepths =
             List.of(topics(hub, StreamKinds.DEPTH), topics(hub, StreamKinds.DEPTH + StreamKinds.SLOW));
         this.snapshots = new SnapshotStreams(instrument, book, outbox);
-        this.levelsBefore = new LevelsBefore(book);
+        this.levelsBefore = new LevelChangeDetector(book);
         this.fastChanges = new LevelChanges(book);
         this.slowChanges = new LevelChanges(book);
         book.trades(1).forEach((trade) -> lastAggregateId = trade.tradeId());
@@ -75,11 +75,11 @@ final class MarketStreams
     void onTrade(final TradeView trade, final long eventTimeNs)
     {
         final AggregateTrade aggregate = book.aggregateTrades().last();
-        if (null != growing && growing.firstTradeId() != aggregate.firstTradeId())
+        if (null != openAggregate && openAggregate.firstTradeId() != aggregate.firstTradeId())
         {
             publishAggregate(eventTimeNs);
         }
-        growing = aggregate;
+        openAggregate = aggregate;
         queue.add(trades, (json, times) ->
         {
             begin(json, "trade", times.of(eventTimeNs));
@@ -95,8 +95,8 @@ final class MarketStreams
     /** Publishes the aggregate trade in progress, which is now complete. */
     void publishAggregate(final long eventTimeNs)
     {
-        final AggregateTrade trade = growing;
-        growing = null;
+        final AggregateTrade trade = openAggregate;
+        openAggregate = null;
         if (null != trade && trade.firstTradeId() > lastAggregateId)
         {
             lastAggregateId = trade.firstTradeId();

@@ -22,7 +22,7 @@ public final class StreamHub
     private final Map<String, List<Topic>> topics = new ConcurrentHashMap<>();
     private final Queue<List<Topic>> newTopics = new ConcurrentLinkedQueue<>();
     private final Map<Long, List<Topic>> accountTopics = new ConcurrentHashMap<>();
-    private final Map<EventExecutor, LoopReaders> loops = new ConcurrentHashMap<>();
+    private final Map<EventExecutor, EventLoopSubscribers> loops = new ConcurrentHashMap<>();
     private final AtomicInteger pendingBarriers = new AtomicInteger();
 
     /**
@@ -42,7 +42,7 @@ public final class StreamHub
     /** Must be called on the subscriber's event loop. */
     public void subscribe(final Subscription subscription, final EventExecutor loop)
     {
-        if (loops.computeIfAbsent(loop, LoopReaders::new).add(subscription))
+        if (loops.computeIfAbsent(loop, EventLoopSubscribers::new).add(subscription))
         {
             subscription.topic().join(subscription);
         }
@@ -51,7 +51,7 @@ public final class StreamHub
     /** Must be called on the subscriber's event loop. */
     public void unsubscribe(final Subscription subscription, final EventExecutor loop)
     {
-        final LoopReaders readers = loops.get(loop);
+        final EventLoopSubscribers readers = loops.get(loop);
         if (null != readers && readers.remove(subscription))
         {
             subscription.topic().leave(subscription);
@@ -90,7 +90,7 @@ public final class StreamHub
     /** Notifies all subscribers that messages were lost. */
     void loseAll()
     {
-        onLoops(LoopReaders::loseAll);
+        onLoops(EventLoopSubscribers::loseAll);
     }
 
     /** Notifies the subscribers of one stream that messages were lost. */
@@ -114,7 +114,7 @@ public final class StreamHub
         return 0 == pendingBarriers.get();
     }
 
-    private void onLoops(final Consumer<LoopReaders> task)
+    private void onLoops(final Consumer<EventLoopSubscribers> task)
     {
         loops.forEach((loop, readers) ->
         {

@@ -20,8 +20,8 @@ final class StreamKinds
     static final String CANDLES = "kline_";
 
     /** The only time zone other than UTC that the Binance API offers for kline streams. */
-    private static final String AHEAD = "@+08:00";
-    private static final long AHEAD_MS = TimeUnit.HOURS.toMillis(8);
+    private static final String UTC_PLUS_8 = "@+08:00";
+    private static final long UTC_PLUS_8_MS = TimeUnit.HOURS.toMillis(8);
     private static final List<String> BOOKS_AND_TRADES =
         List.of(TRADE, AGGREGATE_TRADE, BEST_PRICES, DEPTH, "depth5", "depth10", "depth20");
     private static final List<String> TICKERS = Arrays.stream(TickerKind.values()).map(TickerKind::code).toList();
@@ -55,13 +55,13 @@ final class StreamKinds
     static CandleInterval intervalOf(final String kind)
     {
         return CandleInterval.of(
-            kind.substring(CANDLES.length(), kind.length() - (kind.endsWith(AHEAD) ? AHEAD.length() : 0)));
+            kind.substring(CANDLES.length(), kind.length() - (kind.endsWith(UTC_PLUS_8) ? UTC_PLUS_8.length() : 0)));
     }
 
     /** The UTC offset of a kline stream's time zone. */
     static long offsetMs(final String kind)
     {
-        return kind.endsWith(AHEAD) ? AHEAD_MS : 0;
+        return kind.endsWith(UTC_PLUS_8) ? UTC_PLUS_8_MS : 0;
     }
 
     static String withoutSpeed(final String kind)
@@ -72,6 +72,6 @@ final class StreamKinds
     static String legal()
     {
         return String.join(", ", BOOKS_AND_TRADES) + ", depth<levels>@100ms, " + String.join(", ", TICKERS) +
-            ", kline_<interval>, kline_<interval>" + AHEAD;
+            ", kline_<interval>, kline_<interval>" + UTC_PLUS_8;
     }
 }

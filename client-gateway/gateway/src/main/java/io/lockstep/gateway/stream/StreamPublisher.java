@@ -38,14 +38,14 @@ public final class StreamPublisher implements ModelObserver
 
     private final StreamHub hub;
     private final Outbox outbox;
-    private final EventQueue queue;
+    private final StreamEventQueue queue;
     private final LongSupplier epochMicros;
     private final TickerStreams tickers;
     private final Map<Integer, MarketStreams> markets = new TreeMap<>();
     private final Map<String, MarketStreams> marketsByName = new HashMap<>();
     private final Set<MarketStreams> changed = new LinkedHashSet<>();
-    private final MarketSweep tickSweep;
-    private final MarketSweep secondSweep;
+    private final SlicedMarketTask tickSweep;
+    private final SlicedMarketTask secondSweep;
     private ReadModel model;
     private AccountStreams accounts;
     private ReferenceData referenceData;
@@ -58,10 +58,10 @@ public final class StreamPublisher implements ModelObserver
         this.hub = hub;
         this.epochMicros = epochMicros;
         this.outbox = new Outbox(hub);
-        this.queue = new EventQueue(hub, outbox, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
+        this.queue = new StreamEventQueue(hub, outbox, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
         this.tickers = new TickerStreams(hub, outbox);
-        this.tickSweep = new MarketSweep(markets.values(), outbox);
-        this.secondSweep = new MarketSweep(markets.values(), outbox);
+        this.tickSweep = new SlicedMarketTask(markets.values(), outbox);
+        this.secondSweep = new SlicedMarketTask(markets.values(), outbox);
     }
 
     @Override
@@ -163,7 +163,7 @@ public final class StreamPublisher implements ModelObserver
         }
         catch (final RuntimeException ex)
         {
-            LOGGER.error("event {} could not be published; all readers have to subscribe again", model.eventSeq(), ex);
+            LOGGER.error("failed to publish at eventSeq={}; disconnecting all subscribers", model.eventSeq(), ex);
             tickSweep.abandon();
             secondSweep.abandon();
             accounts.clear();

@@ -21,7 +21,7 @@ final class TickerStreams
         private final Map<Integer, Ticker> tickers = new HashMap<>();
         private final TickerKind kind;
         private final List<Topic> ofAllMarkets;
-        private Outbox.EventList news;
+        private Outbox.EventList arrayMessage;
         private boolean areAllNew;
 
         private Kind(final TickerKind kind, final List<Topic> ofAllMarkets)
@@ -56,7 +56,7 @@ final class TickerStreams
         {
             // Take the flag before creating the list, so that the list's topics include the new subscriber's.
             of.areAllNew = Topic.takeNewReader(of.ofAllMarkets);
-            of.news = outbox.new EventList(of.ofAllMarkets);
+            of.arrayMessage = outbox.new EventList(of.ofAllMarkets);
         }
     }
 
@@ -69,7 +69,7 @@ final class TickerStreams
         for (final Kind of : kinds)
         {
             final Ticker ticker = of.tickers.get(instrumentId);
-            if (of.news.isWanted() || Outbox.isWanted(ticker.topics()))
+            if (of.arrayMessage.isWanted() || Outbox.isWanted(ticker.topics()))
             {
                 final boolean hasChanged = ticker.refresh(completeMs);
                 final Outbox.Event event = (json, times) -> ticker.write(json, times, nowNs);
@@ -79,7 +79,7 @@ final class TickerStreams
                 }
                 if (of.areAllNew || hasChanged)
                 {
-                    of.news.add(event);
+                    of.arrayMessage.add(event);
                 }
             }
         }
@@ -87,6 +87,6 @@ final class TickerStreams
 
     void endSecond()
     {
-        kinds.forEach((of) -> of.news.publish());
+        kinds.forEach((of) -> of.arrayMessage.publish());
     }
 }

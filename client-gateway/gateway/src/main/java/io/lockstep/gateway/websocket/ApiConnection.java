@@ -31,9 +31,9 @@ import java.util.function.LongSupplier;
  * the request's id and may be out of order. It applies back pressure while too many requests are in flight, or the
  * client does not read its responses. Confined to its event loop.
  */
-final class ApiConnection extends Connection
+final class ApiConnection extends WebSocketConnection
 {
-    private static final int MAX_UNDER_WAY = 64;
+    private static final int MAX_IN_FLIGHT = 64;
     private static final String SUBSCRIPTION_ID = "subscriptionId";
     private static final int MAX_SUBSCRIPTIONS = 16;
     private static final int OK = 200;
@@ -57,7 +57,7 @@ final class ApiConnection extends Connection
     private String logonSubscriptionId;
     private boolean isServing;
     private long authorizedUs;
-    private int underWay;
+    private int inFlight;
     private int nextSubscriptionId;
 
     /**
@@ -98,7 +98,7 @@ final class ApiConnection extends Connection
         readers.remove(subscriptionId);
         if (unsubscribe(subscriptionId))
         {
-            send(JsonAnswer.of((json) ->
+            send(ResponseEncoder.of((json) ->
             {
                 json.writeNumberField(SUBSCRIPTION_ID, Integer.parseInt(subscriptionId));
                 json.writeObjectFieldStart("event");
@@ -153,11 +153,11 @@ final class ApiConnection extends Connection
         isServing = true;
         while (!waiting.isEmpty() && hasRoom() && turn.tryTake(context(), this::serve))
         {
-            underWay++;
+            inFlight++;
             serve(waiting.remove());
         }
         isServing = false;
-        if (!isOver())
+        if (!isClosing())
         {
             context().channel().config().setAutoRead(waiting.isEmpty() && hasRoom());
         }
@@ -165,7 +165,7 @@ final class ApiConnection extends Connection
 
     private boolean hasRoom()
     {
-        return underWay < MAX_UNDER_WAY && (isOver() || context().channel().isWritable());
+        return inFlight < MAX_IN_FLIGHT && (isClosing() || context().channel().isWritable());
     }
 
     private void serve(final byte[] bytes)
@@ -187,7 +187,7 @@ final class ApiConnection extends Connection
         }
         catch (final ApiException ex)
         {
-            refuse(message, ex);
+            reject(message, ex);
         }
     }
 
@@ -200,7 +200,7 @@ final class ApiConnection extends Connection
         catch (final IOException ex)
         {
             charge(1);
-            throw ApiErrors.badRequest(-1135, "Invalid JSON Request", "message: " + JsonAnswer.firstLine(ex));
+            throw ApiErrors.badRequest(-1135, "Invalid JSON Request", "message: " + ResponseEncoder.firstLine(ex));
         }
     }
 
@@ -208,7 +208,7 @@ final class ApiConnection extends Connection
     {
         gate.dispatch(
             session.request(message, method),
-            (httpStatus, contentType, body) -> answer(message, httpStatus, JsonAnswer.raw(body)));
+            (httpStatus, contentType, body) -> answer(message, httpStatus, ResponseEncoder.raw(body)));
     }
 
     /** Handles the session and subscription methods, which have no HTTP route. */
@@ -220,12 +220,12 @@ final class ApiConnection extends Connection
         }
         switch (message.method())
         {
-            case "session.logon" -> changeLogon(message, session.proveInTime(message));
+            case "session.logon" -> changeLogon(message, session.authenticateInWindow(message));
             case "session.logout" -> changeLogon(message, null);
             case "session.status" -> reply(message, (json) -> writeSession(json, !subscriptions().isEmpty()));
             case "session.subscriptions" -> reply(message, this::writeSubscriptions);
             case "userDataStream.subscribe" -> logonSubscriptionId = subscribe(message, session.current());
-            case "userDataStream.subscribe.signature" -> subscribe(message, session.proveInTime(message));
+            case "userDataStream.subscribe.signature" -> subscribe(message, session.authenticateInWindow(message));
             case "userDataStream.unsubscribe" -> unsubscribe(message);
             default -> throw ApiErrors.unsupported(404, "method: there is no " + message.method());
         }
@@ -331,22 +331,22 @@ final class ApiConnection extends Connection
         json.writeEndArray();
     }
 
-    private void reply(final ClientMessage message, final JsonAnswer.Part result)
+    private void reply(final ClientMessage message, final ResponseEncoder.Part result)
     {
         answer(message, OK, result);
     }
 
-    private void refuse(final ClientMessage message, final ApiException error)
+    private void reject(final ClientMessage message, final ApiException error)
     {
-        answer(message, error.httpStatus(), (json) -> JsonAnswer.error(json, error));
+        answer(message, error.httpStatus(), (json) -> ResponseEncoder.error(json, error));
     }
 
     /** Callable from any thread. */
-    private void answer(final ClientMessage message, final int status, final JsonAnswer.Part content)
+    private void answer(final ClientMessage message, final int status, final ResponseEncoder.Part content)
     {
-        final byte[] bytes = JsonAnswer.of((json) ->
+        final byte[] bytes = ResponseEncoder.of((json) ->
         {
-            JsonAnswer.id(json, message);
+            ResponseEncoder.id(json, message);
             json.writeNumberField("status", status);
             json.writeFieldName(OK == status ? "result" : "error");
             content.write(json);
@@ -359,18 +359,18 @@ final class ApiConnection extends Connection
         final ByteBuf buffer = AnswerBuffers.of(context(), bytes);
         if (context().executor().inEventLoop())
         {
-            answered(buffer);
+            writeResponse(buffer);
         }
         else
         {
-            context().executor().execute(() -> answered(buffer));
+            context().executor().execute(() -> writeResponse(buffer));
         }
     }
 
-    private void answered(final ByteBuf answer)
+    private void writeResponse(final ByteBuf answer)
     {
-        underWay--;
-        if (isOver())
+        inFlight--;
+        if (isClosing())
         {
             answer.release();
         }

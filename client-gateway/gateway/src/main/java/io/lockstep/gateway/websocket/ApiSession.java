@@ -95,13 +95,13 @@ final class ApiSession
         {
             return key;
         }
-        return proveSigned(message);
+        return verifySignature(message);
     }
 
     /** Verifies the signature and timestamp of a request that has no HTTP route, and returns its key. */
-    ApiKey proveInTime(final ClientMessage message)
+    ApiKey authenticateInWindow(final ClientMessage message)
     {
-        final ApiKey signer = proveSigned(message);
+        final ApiKey signer = verifySignature(message);
         TimeWindow.check(text(message, "timestamp"), text(message, "recvWindow"), epochMicros.getAsLong());
         return signer;
     }
@@ -120,7 +120,7 @@ final class ApiSession
         return payload.toString();
     }
 
-    private ApiKey proveSigned(final ClientMessage message)
+    private ApiKey verifySignature(final ClientMessage message)
     {
         if (null == text(message, API_KEY))
         {

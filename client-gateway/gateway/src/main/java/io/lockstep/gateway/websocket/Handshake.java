@@ -106,7 +106,7 @@ final class Handshake
 
     static void reject(final ChannelHandlerContext context, final ApiException error)
     {
-        final byte[] body = JsonAnswer.write((json) -> JsonAnswer.error(json, error));
+        final byte[] body = ResponseEncoder.write((json) -> ResponseEncoder.error(json, error));
         final FullHttpResponse response = new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(error.httpStatus()), Unpooled.wrappedBuffer(body));
         response.headers()

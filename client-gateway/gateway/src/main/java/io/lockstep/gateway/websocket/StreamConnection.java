@@ -22,7 +22,7 @@ import java.util.function.IntConsumer;
  * A connection to the stream endpoints. It delivers subscribed streams and handles SUBSCRIBE, UNSUBSCRIBE and the other
  * control messages. Confined to its event loop.
  */
-final class StreamConnection extends Connection
+final class StreamConnection extends WebSocketConnection
 {
     private static final int UNKNOWN_PROPERTY = 0;
     private static final int INVALID_VALUE = 1;
@@ -43,13 +43,13 @@ final class StreamConnection extends Connection
     private int messagesInSecond;
 
     /** Rejects a control message with one of the Binance API's stream error codes. */
-    private static final class Refusal extends RuntimeException
+    private static final class StreamRequestException extends RuntimeException
     {
         private static final long serialVersionUID = 1L;
 
         private final int code;
 
-        private Refusal(final int code, final String message)
+        private StreamRequestException(final int code, final String message)
         {
             super(ApiException.abbreviate(message), null, false, false);
             this.code = code;
@@ -101,7 +101,7 @@ final class StreamConnection extends Connection
 
     /** Ends the streams of listen keys that were not renewed. */
     @Override
-    void onPause()
+    void onPingInterval()
     {
         listenKeys.stream().filter(names::hasEnded).forEach(this::expire);
     }
@@ -120,7 +120,7 @@ final class StreamConnection extends Connection
         listenKeys.remove(name);
         if (unsubscribe(name))
         {
-            send(JsonAnswer.of((json) ->
+            send(ResponseEncoder.of((json) ->
             {
                 json.writeStringField("e", "listenKeyExpired");
                 json.writeNumberField("E", timeUnit.convert(System.currentTimeMillis(), TimeUnit.MILLISECONDS));
@@ -170,19 +170,19 @@ final class StreamConnection extends Connection
             charge(1);
             answer(message);
         }
-        catch (final Refusal ex)
+        catch (final StreamRequestException ex)
         {
-            refuse(message, ex.code, ex.getMessage());
+            reject(message, ex.code, ex.getMessage());
         }
         catch (final ApiException ex)
         {
             if (ex.retryAfterSeconds() > 0)
             {
-                refuse(message, ex.code(), ex.getMessage());
+                reject(message, ex.code(), ex.getMessage());
             }
             else
             {
-                refuse(message, INVALID_REQUEST, "Invalid request: " + ex.detail());
+                reject(message, INVALID_REQUEST, "Invalid request: " + ex.detail());
             }
         }
     }
@@ -196,7 +196,7 @@ final class StreamConnection extends Connection
         catch (final IOException ex)
         {
             charge(1);
-            throw new Refusal(INVALID_JSON, "Invalid JSON: " + JsonAnswer.firstLine(ex));
+            throw new StreamRequestException(INVALID_JSON, "Invalid JSON: " + ResponseEncoder.firstLine(ex));
         }
     }
 
@@ -204,7 +204,7 @@ final class StreamConnection extends Connection
     {
         if (null == message.method())
         {
-            throw new Refusal(INVALID_REQUEST, "Invalid request: missing field `method`");
+            throw new StreamRequestException(INVALID_REQUEST, "Invalid request: missing field `method`");
         }
         switch (message.method())
         {
@@ -213,7 +213,7 @@ final class StreamConnection extends Connection
                 // Subscribe before responding, so that the client misses no event after the response. Events are still
                 // written after it.
                 read(streams(message.listed()));
-                reply(message, JsonAnswer.NULL);
+                reply(message, ResponseEncoder.NULL);
             }
             case "UNSUBSCRIBE" ->
             {
@@ -222,7 +222,7 @@ final class StreamConnection extends Connection
                     listenKeys.remove(name);
                     unsubscribe(name);
                 }
-                reply(message, JsonAnswer.NULL);
+                reply(message, ResponseEncoder.NULL);
             }
             case "LIST_SUBSCRIPTIONS" -> reply(message, (json) ->
             {
@@ -232,14 +232,14 @@ final class StreamConnection extends Connection
             case "SET_PROPERTY" ->
             {
                 setProperty(message.listed());
-                reply(message, JsonAnswer.NULL);
+                reply(message, ResponseEncoder.NULL);
             }
             case "GET_PROPERTY" ->
             {
                 requireCombined(message.listed(), 1);
                 reply(message, (json) -> json.writeBoolean(isCombined));
             }
-            default -> throw new Refusal(INVALID_REQUEST,
+            default -> throw new StreamRequestException(INVALID_REQUEST,
                 "Invalid request: unknown method `" + message.method() + "`, expected one of " + METHODS);
         }
     }
@@ -248,13 +248,14 @@ final class StreamConnection extends Connection
     {
         if (params.isEmpty())
         {
-            throw new Refusal(INVALID_REQUEST, "Invalid request: params must be a list of streams");
+            throw new StreamRequestException(INVALID_REQUEST, "Invalid request: params must be a list of streams");
         }
         return params.stream().map((param) ->
         {
             if (JsonToken.VALUE_STRING != param.token())
             {
-                throw new Refusal(INVALID_REQUEST, "Invalid request: a stream is a string, not " + param.text());
+                throw new StreamRequestException(
+                    INVALID_REQUEST, "Invalid request: a stream is a string, not " + param.text());
             }
             return param.text();
         }).toList();
@@ -269,7 +270,8 @@ final class StreamConnection extends Connection
         final int count = subscriptions().size() + added.size();
         if (count > limits.maxStreams())
         {
-            throw new Refusal(INVALID_REQUEST, "Invalid request: too many streams: a connection reads at most " +
+            throw new StreamRequestException(INVALID_REQUEST,
+                "Invalid request: too many streams: a connection reads at most " +
                 limits.maxStreams() + ", not " + count);
         }
         charge(added.size() / STREAMS_PER_WEIGHT);
@@ -283,7 +285,7 @@ final class StreamConnection extends Connection
         final JsonToken value = params.get(1).token();
         if (!value.isBoolean())
         {
-            throw new Refusal(INVALID_VALUE, "Invalid value type: expected Boolean");
+            throw new StreamRequestException(INVALID_VALUE, "Invalid value type: expected Boolean");
         }
         isCombined = JsonToken.VALUE_TRUE == value;
         subscriptions().forEach((name, subscription) -> subscription.opening(opening(name)));
@@ -293,28 +295,28 @@ final class StreamConnection extends Connection
     {
         if (params.size() != count)
         {
-            throw new Refusal(
+            throw new StreamRequestException(
                 INVALID_REQUEST, "Invalid request: " + count + " parameters expected, not " + params.size());
         }
         if (!COMBINED.equals(params.get(0).text()))
         {
-            throw new Refusal(UNKNOWN_PROPERTY, "Unknown property: the only one is " + COMBINED);
+            throw new StreamRequestException(UNKNOWN_PROPERTY, "Unknown property: the only one is " + COMBINED);
         }
     }
 
-    private void reply(final ClientMessage message, final JsonAnswer.Part result)
+    private void reply(final ClientMessage message, final ResponseEncoder.Part result)
     {
-        send(JsonAnswer.of((json) ->
+        send(ResponseEncoder.of((json) ->
         {
             json.writeFieldName("result");
             result.write(json);
-            JsonAnswer.id(json, message);
+            ResponseEncoder.id(json, message);
         }));
     }
 
-    private void refuse(final ClientMessage message, final int code, final String text)
+    private void reject(final ClientMessage message, final int code, final String text)
     {
-        send(JsonAnswer.of((json) ->
+        send(ResponseEncoder.of((json) ->
         {
             json.writeObjectFieldStart("error");
             json.writeNumberField("code", code);
@@ -323,7 +325,7 @@ final class StreamConnection extends Connection
             // Some client libraries expect the error fields at the top level.
             json.writeNumberField("code", code);
             json.writeStringField("msg", text);
-            JsonAnswer.id(json, message);
+            ResponseEncoder.id(json, message);
         }));
     }
 }

@@ -33,7 +33,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
     private static final String STREAMS = "/ws";
     private static final String COMBINED_STREAMS = "/stream";
     private static final String API = "/ws-api/v3";
-    private static final long GOODBYE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int HANDSHAKE_WEIGHT = 2;
 
     private final StreamHub hub;
@@ -42,7 +42,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
     private final RequestGate gate;
     private final LongSupplier epochMicros;
     private final AtomicInteger count = new AtomicInteger();
-    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final Set<WebSocketConnection> connections = ConcurrentHashMap.newKeySet();
 
     public WebSocketGate(
         final StreamHub hub,
@@ -127,7 +127,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
         return connections.size();
     }
 
-    private void add(final ChannelHandlerContext context, final Connection connection)
+    private void add(final ChannelHandlerContext context, final WebSocketConnection connection)
     {
         context.pipeline().addLast(
             connection.fragmentMeter(), new Utf8FrameValidator(false),
@@ -140,9 +140,9 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
     @Override
     public void close()
     {
-        final List<Connection> ending = List.copyOf(connections);
-        ending.forEach(Connection::endWithServer);
-        final long deadlineNs = System.nanoTime() + GOODBYE_NS;
+        final List<WebSocketConnection> ending = List.copyOf(connections);
+        ending.forEach(WebSocketConnection::endWithServer);
+        final long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT_NS;
         ending.forEach((connection) -> connection.awaitEnd(deadlineNs - System.nanoTime()));
     }
 

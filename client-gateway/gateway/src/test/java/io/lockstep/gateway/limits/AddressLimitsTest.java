@@ -31,7 +31,7 @@ class AddressLimitsTest
     /** Until it is banned; returns for how many seconds. */
     private long provoke(final String address)
     {
-        for (int i = 0; i <= 10 + AddressLimits.MAX_REFUSALS + 1; i++)
+        for (int i = 0; i <= 10 + AddressLimits.MAX_REJECTIONS + 1; i++)
         {
             try
             {

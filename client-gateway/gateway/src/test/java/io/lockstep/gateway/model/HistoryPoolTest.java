@@ -25,7 +25,7 @@ class HistoryPoolTest
     void shouldDropTheOldestOfAFullHistory()
     {
         final HistoryPool<AccountTrade> pool = new HistoryPool<>(2, 100);
-        final History<AccountTrade> history = new History<>();
+        final BoundedHistory<AccountTrade> history = new BoundedHistory<>();
         assertNull(pool.add(history, trade(1)));
         assertNull(pool.add(history, trade(2)));
         assertEquals(trade(1), pool.add(history, trade(3)));
@@ -39,7 +39,7 @@ class HistoryPoolTest
         final HistoryPool<AccountTrade> pool = new HistoryPool<>(2, 3);
         for (int id = 1; id < 10; id++)
         {
-            assertEquals(id > 3 ? trade(id - 3) : null, pool.add(new History<>(), trade(id)));
+            assertEquals(id > 3 ? trade(id - 3) : null, pool.add(new BoundedHistory<>(), trade(id)));
         }
     }
 
@@ -54,11 +54,11 @@ class HistoryPoolTest
             final int maxOfOne = 1 + random.nextInt(12);
             final int max = 1 + random.nextInt(40);
             final HistoryPool<AccountTrade> pool = new HistoryPool<>(maxOfOne, max);
-            final List<History<AccountTrade>> histories = new ArrayList<>();
+            final List<BoundedHistory<AccountTrade>> histories = new ArrayList<>();
             final List<Deque<AccountTrade>> expected = new ArrayList<>();
             for (int i = 0; i < 9; i++)
             {
-                histories.add(new History<>());
+                histories.add(new BoundedHistory<>());
                 expected.add(new ArrayDeque<>());
             }
             for (int id = 1; id < 600; id++)

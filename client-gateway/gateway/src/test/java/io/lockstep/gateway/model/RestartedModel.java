@@ -14,8 +14,8 @@ public final class RestartedModel
     /** Without an open order. Of the accounts one is left, without its money. */
     public static void restart(final ReadModel model, final long accountId, final long lastOrderId)
     {
-        final MissingHistory missing =
-            new MissingHistory(lastOrderId, 0, model.clusterTimeNs(), model.eventSeq());
+        final HistoryGap missing =
+            new HistoryGap(lastOrderId, 0, model.clusterTimeNs(), model.eventSeq());
         final ReadModel restored = new ReadModel();
         final ModelState state = restored.state();
         state.chainId = model.chainId();
@@ -27,8 +27,8 @@ public final class RestartedModel
         model.referenceData().instruments().forEach((instrument) -> state.bookOf(instrument.instrumentId()));
         final AccountView account = state.accountOf(accountId);
         account.change(AccountStatus.ACTIVE, 0);
-        account.money().miss(missing);
-        restored.orderLists().miss(accountId, missing);
+        account.money().markMissing(missing);
+        restored.orderLists().markMissing(accountId, missing);
         model.take(restored);
     }
 }

@@ -174,7 +174,7 @@ class RestoredModelTest
         final ModelImage written = ModelImage.of(image.array());
         written.format(format);
         final OrderLists read = new OrderLists(0);
-        read.image(written, ALICE, new MissingHistory(9, 0, 900, 8), (orderId) -> null);
+        read.image(written, ALICE, new HistoryGap(9, 0, 900, 8), (orderId) -> null);
         final HistoryQuery newest = HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1);
         assertEquals(new HistoryPage<>(List.of(), false, lastId, lastNs, lastEventSeq), read.page(ALICE, newest));
         assertTrue(read.page(BOB, newest).isWhole());

@@ -245,7 +245,7 @@ class StreamPublisherTest
         for (int before = 0; before < total; gateway.cycles(1))
         {
             final int step = alice.messages.size() - before;
-            assertTrue(step > 0 && step <= 3 * EventQueue.BATCH_MESSAGES, step + " messages after " + before);
+            assertTrue(step > 0 && step <= 3 * StreamEventQueue.BATCH_MESSAGES, step + " messages after " + before);
             before += step;
         }
         assertEquals(total, alice.messages.size());
@@ -285,8 +285,8 @@ class StreamPublisherTest
         alice.roomBytes = 0;
         sweep(1_000, 0);
         gateway.cycles(100);
-        assertEquals(EventQueue.BATCH_MESSAGES, alice.messages.size());
-        gateway.nowNs += EventQueue.STALL_TIMEOUT_NS;
+        assertEquals(StreamEventQueue.BATCH_MESSAGES, alice.messages.size());
+        gateway.nowNs += StreamEventQueue.STALL_TIMEOUT_NS;
         gateway.cycles(100);
         assertEquals(1_002, alice.messages.size());
     }
@@ -296,7 +296,7 @@ class StreamPublisherTest
     {
         final Client alice = gateway.subscribe(ALICE);
         final Client bob = gateway.subscribe(BOB);
-        final EventQueue queue = new EventQueue(gateway.hub, new Outbox(gateway.hub), 500);
+        final StreamEventQueue queue = new StreamEventQueue(gateway.hub, new Outbox(gateway.hub), 500);
         for (int i = 0; i < 700; i++)
         {
             queue.add(gateway.hub.accountTopics(i < 500 ? ALICE : BOB), (json, times) -> json.writeNullField("e"));
@@ -304,7 +304,7 @@ class StreamPublisherTest
         queue.onCommandEnd();
         IntStream.range(0, 10).forEach(queue::drain);
         assertTrue(alice.isLost);
-        assertEquals(EventQueue.BATCH_MESSAGES, alice.messages.size());
+        assertEquals(StreamEventQueue.BATCH_MESSAGES, alice.messages.size());
         assertFalse(bob.isLost);
         assertEquals(200, bob.messages.size());
     }

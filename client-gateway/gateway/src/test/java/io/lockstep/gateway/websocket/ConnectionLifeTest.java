@@ -139,13 +139,13 @@ class ConnectionLifeTest
     {
         for (int i = 0; i < 10; i++)
         {
-            pass(slow, Connection.PING_SECONDS, TimeUnit.SECONDS);
+            pass(slow, WebSocketConnection.PING_SECONDS, TimeUnit.SECONDS);
             assertInstanceOf(PingWebSocketFrame.class, slow.readOutbound());
             slow.writeInbound(new PongWebSocketFrame());
         }
-        pass(slow, Connection.PONG_SECONDS, TimeUnit.SECONDS);
+        pass(slow, WebSocketConnection.PONG_SECONDS, TimeUnit.SECONDS);
         assertTrue(slow.isOpen());
-        pass(slow, Connection.PING_SECONDS, TimeUnit.SECONDS);
+        pass(slow, WebSocketConnection.PING_SECONDS, TimeUnit.SECONDS);
         assertFalse(slow.isOpen());
     }
 
@@ -156,7 +156,7 @@ class ConnectionLifeTest
         {
             slow.releaseOutbound();
             slow.writeInbound(new PongWebSocketFrame());
-            pass(slow, Connection.PING_SECONDS, TimeUnit.SECONDS);
+            pass(slow, WebSocketConnection.PING_SECONDS, TimeUnit.SECONDS);
         }
         Object last = null;
         for (Object next = slow.readOutbound(); null != next; next = slow.readOutbound())

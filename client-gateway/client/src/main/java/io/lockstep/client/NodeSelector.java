@@ -1,0 +1,122 @@
+package io.lockstep.client;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Selects the node from which the event tail reads: round-robin, with exponential backoff between rounds. It also
+ * records why each node has failed since the last event. Not thread-safe.
+ */
+final class NodeSelector
+{
+    static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final String[] endpoints;
+    private final int[] order;
+    private final long maxBackoffNs;
+    private final NodeFailureReason[] failureReasons;
+    private final String[] details;
+    private int orderIndex;
+    private int failures;
+    private boolean hasFailures;
+    private long backoffNs = MIN_BACKOFF_NS;
+    private long retryAtNs;
+    private long progressAtNs;
+
+    NodeSelector(final String[] endpoints, final int[] order, final long maxBackoffNs, final long nowNs)
+    {
+        this.endpoints = endpoints;
+        this.order = order;
+        this.maxBackoffNs = maxBackoffNs;
+        failureReasons = new NodeFailureReason[endpoints.length];
+        details = new String[endpoints.length];
+        Arrays.fill(failureReasons, NodeFailureReason.NONE);
+        retryAtNs = nowNs;
+        progressAtNs = nowNs;
+    }
+
+    /** The index of the node being read or tried. */
+    int currentNode()
+    {
+        return order[orderIndex];
+    }
+
+    String currentEndpoint()
+    {
+        return endpoints[currentNode()];
+    }
+
+    /** Whether the backoff between two rounds has elapsed. */
+    boolean isDue(final long nowNs)
+    {
+        return nowNs - retryAtNs >= 0;
+    }
+
+    /** An event arrived, so earlier failures and the backoff are reset. */
+    void onEvent()
+    {
+        if (hasFailures)
+        {
+            Arrays.fill(failureReasons, NodeFailureReason.NONE);
+            hasFailures = false;
+            failures = 0;
+            backoffNs = MIN_BACKOFF_NS;
+        }
+    }
+
+    /** Records that the current node can continue the stream. */
+    void onProgress(final long nowNs)
+    {
+        progressAtNs = nowNs;
+    }
+
+    /** Records why the current node failed. */
+    void onFailure(final NodeFailureReason failureReason, final String detail)
+    {
+        failureReasons[currentNode()] = failureReason;
+        details[currentNode()] = detail;
+        hasFailures = true;
+    }
+
+    /**
+     * Whether the tail must halt. Corrupt recordings never recover, so it halts at once if all nodes are BROKEN. A node
+     * that is behind or rejects the replay may recover, so that must last for the timeout, while the cluster has a
+     * leader.
+     */
+    boolean shouldHalt(final long nowNs, final long behindTimeoutNs, final BooleanSupplier leaderPresent)
+    {
+        boolean areAllBroken = true;
+        for (final NodeFailureReason failureReason : failureReasons)
+        {
+            if (!failureReason.contradictsCheckpoint())
+            {
+                return false;
+            }
+            areAllBroken &= NodeFailureReason.BROKEN == failureReason;
+        }
+        return areAllBroken || nowNs - progressAtNs >= behindTimeoutNs && leaderPresent.getAsBoolean();
+    }
+
+    /** Advances to the next node, and backs off after each full round. */
+    void next(final long nowNs)
+    {
+        orderIndex = (orderIndex + 1) % order.length;
+        if (++failures % order.length == 0)
+        {
+            retryAtNs = nowNs + backoffNs;
+            backoffNs = Math.min(2 * backoffNs, maxBackoffNs);
+        }
+    }
+
+    /** Appends each node's failure to an error message. */
+    void describe(final StringBuilder message)
+    {
+        for (int i = 0; i < endpoints.length; i++)
+        {
+            message.append(0 == i ? " node " : "; node ").append(i)
+                .append(" (").append(endpoints[i]).append(") ")
+                .append(failureReasons[i]).append(", ").append(details[i]);
+        }
+    }
+}

@@ -1,0 +1,493 @@
+package io.lockstep.client;
+
+import io.lockstep.sbe.client.AttributedCommandEncoder;
+import io.lockstep.sbe.client.BalanceReportDecoder;
+import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.MoveOrderDecoder;
+import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
+import io.lockstep.sbe.client.NewOrderAgainDecoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.NewOrderListDecoder;
+import io.lockstep.sbe.client.NewTrailingStopDecoder;
+import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.StateHashReportDecoder;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.RejectCode;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.LongHashSet;
+
+/**
+ * Tracks commands in flight: it sends them, resends them after a reconnect or a delay, correlates the responses, and
+ * times out commands without one. It does not depend on Aeron. Not thread-safe; allocation-free after warm-up.
+ */
+final class RequestTracker implements ClusterTransport.Receiver
+{
+    /** The pseudo account id under which administrative commands are serialized. */
+    static final long ADMINISTRATION = -1;
+
+    private static final int RESEND_BATCH = 512;
+    private static final int REMEMBERED_ANSWERS = 8192;
+
+    private final ExchangeClient.Context context;
+    private final ExchangeListener listener;
+    private final long resendIntervalNs;
+    private final PendingCommands pending;
+    private final AttributionEncoder attribution = new AttributionEncoder();
+    private final RequestKeyEncoder requestKey = new RequestKeyEncoder();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ExecutionReportDecoder executionReport = new ExecutionReportDecoder();
+    private final CommandResultDecoder commandResult = new CommandResultDecoder();
+    private final CopyReportDecoder copyReport = new CopyReportDecoder();
+    private final BalanceReportDecoder balanceReport = new BalanceReportDecoder();
+    private final StateHashReportDecoder stateHashReport = new StateHashReportDecoder();
+    private final LongHashSet answered = new LongHashSet(2 * REMEMBERED_ANSWERS);
+    private final long[] answeredRing = new long[REMEMBERED_ANSWERS];
+    private int answeredCount;
+    private ClusterTransport transport;
+    private long nextCorrelationId = 1;
+    private long lastOrderTimeNs;
+    private long resendCount;
+
+    RequestTracker(final ExchangeClient.Context context)
+    {
+        this.context = context;
+        this.listener = context.listener();
+        this.resendIntervalNs = context.resendIntervalNs();
+        this.pending = new PendingCommands(context.maxInFlight(), context.orderWindow());
+    }
+
+    void transport(final ClusterTransport clusterTransport)
+    {
+        this.transport = clusterTransport;
+    }
+
+    /** The buffer into which the next command is encoded. */
+    MutableDirectBuffer buffer()
+    {
+        return pending.buffer();
+    }
+
+    /** The offset at which the next command is encoded, after its envelopes. */
+    int offset()
+    {
+        return pending.offset(pending.freeSlot()) + envelopeLength();
+    }
+
+    private int envelopeLength()
+    {
+        return requestKey.length() + attribution.length();
+    }
+
+    /** The idempotency key envelope for the next commands. */
+    RequestKeyEncoder requestKey()
+    {
+        return requestKey;
+    }
+
+    /** The audit envelope for the next commands. */
+    AttributionEncoder attribution()
+    {
+        return attribution;
+    }
+
+    /** The correlation id to encode into the next command. */
+    long correlationId()
+    {
+        return nextCorrelationId;
+    }
+
+    /** The request time for the next order: the client's clock, made strictly increasing. */
+    long nextOrderTimeNs()
+    {
+        lastOrderTimeNs = Math.max(context.epochNanoClock().nanoTime(), lastOrderTimeNs + 1);
+        return lastOrderTimeNs;
+    }
+
+    /** The pseudo account id for an account's dead man's switch commands, so that they do not block its orders. */
+    static long countdownsOf(final long accountId)
+    {
+        return ADMINISTRATION - accountId;
+    }
+
+    /** Sends the encoded command and tracks it until its response arrives. */
+    long send(final int templateId, final int length)
+    {
+        return send(templateId, length, 0, false);
+    }
+
+    /** Sends an encoded command that may close an order, subject to the account's order window. */
+    long sendOrder(final int templateId, final int length, final long accountId)
+    {
+        return sendInWindow(templateId, length, accountId, false);
+    }
+
+    /**
+     * Sends an encoded last-writer-wins command. A resend could undo a later command, so later commands with the same
+     * account id are back pressured until the response arrives.
+     */
+    long sendExclusive(final int templateId, final int length, final long accountId)
+    {
+        return sendInWindow(templateId, length, accountId, true);
+    }
+
+    private long sendInWindow(
+        final int templateId, final int length, final long accountId, final boolean isExclusive)
+    {
+        if (pending.isOrderWindowFull(accountId))
+        {
+            return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
+        }
+        return send(templateId, length, accountId, isExclusive);
+    }
+
+    private long send(final int templateId, final int length, final long orderAccountId, final boolean isExclusive)
+    {
+        final long result = offerNext(length);
+        if (ClusterTransport.OFFERED != result)
+        {
+            return result;
+        }
+        pending.add(nextCorrelationId, templateId, orderAccountId, isExclusive, envelopeLength() + length,
+            context.nanoClock().nanoTime(), resendIntervalNs);
+        return nextCorrelationId++;
+    }
+
+    /** Sends an encoded message that has no response. */
+    long sendUnanswered(final int length)
+    {
+        if (0 != envelopeLength())
+        {
+            throw new IllegalArgumentException(
+                "a message without a response cannot be attributed or have an idempotency key");
+        }
+        final long result = offerNext(length);
+        return ClusterTransport.OFFERED == result ? 0 : result;
+    }
+
+    private long offerNext(final int length)
+    {
+        // Resends go first: a new command must not overtake them.
+        if (pending.isFull() || PendingCommands.NULL_SLOT != pending.resendCursor())
+        {
+            return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
+        }
+        final int start = pending.offset(pending.freeSlot());
+        requestKey.encode(pending.buffer(), start, nextCorrelationId);
+        attribution.encode(pending.buffer(), start + requestKey.length(), nextCorrelationId);
+        return transport.offer(pending.buffer(), start, envelopeLength() + length);
+    }
+
+    int poll()
+    {
+        final long nowNs = context.nanoClock().nanoTime();
+        int workCount = transport.poll(nowNs);
+        if (PendingCommands.NULL_SLOT != pending.head())
+        {
+            workCount += resendAfterConnect(nowNs);
+            workCount += resendOverdue(nowNs);
+            workCount += expire(nowNs);
+        }
+        return workCount;
+    }
+
+    int inFlight()
+    {
+        return pending.size();
+    }
+
+    long resendCount()
+    {
+        return resendCount;
+    }
+
+    /** Reports the outcome of every pending command as unknown. Called on close. */
+    void abandon()
+    {
+        for (int slot = pending.head(); PendingCommands.NULL_SLOT != slot; slot = pending.head())
+        {
+            onOutcomeUnknown(slot);
+        }
+    }
+
+    public void onConnected(final int leaderMemberId)
+    {
+        pending.resendAll();
+        try
+        {
+            listener.onConnected(leaderMemberId);
+        }
+        catch (final Exception ex)
+        {
+            context.errorHandler().onError(ex);
+        }
+    }
+
+    public void onDisconnected()
+    {
+        try
+        {
+            listener.onDisconnected();
+        }
+        catch (final Exception ex)
+        {
+            context.errorHandler().onError(ex);
+        }
+    }
+
+    public void onMessage(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH)
+        {
+            return;
+        }
+        header.wrap(buffer, offset);
+        if (ExecutionReportDecoder.SCHEMA_ID != header.schemaId())
+        {
+            return;
+        }
+        final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        try
+        {
+            // An unknown template comes from a newer exchange and is not a response to this client, so it is ignored.
+            switch (header.templateId())
+            {
+                case ExecutionReportDecoder.TEMPLATE_ID:
+                    onExecutionReport(buffer, body);
+                    break;
+
+                case CommandResultDecoder.TEMPLATE_ID:
+                    commandResult.wrap(buffer, body, header.blockLength(), header.version());
+                    onCommandResult();
+                    break;
+
+                case CopyReportDecoder.TEMPLATE_ID:
+                    copyReport.wrap(buffer, body, header.blockLength(), header.version());
+                    if (onAnswer(copyReport.correlationId(), false))
+                    {
+                        listener.onCopyReport(copyReport);
+                    }
+                    break;
+
+                case BalanceReportDecoder.TEMPLATE_ID:
+                    balanceReport.wrap(buffer, body, header.blockLength(), header.version());
+                    if (onAnswer(balanceReport.correlationId(), Bool.TRUE == balanceReport.lastOfCommand()))
+                    {
+                        listener.onBalanceReport(balanceReport);
+                    }
+                    break;
+
+                case StateHashReportDecoder.TEMPLATE_ID:
+                    stateHashReport.wrap(buffer, body, header.blockLength(), header.version());
+                    if (onAnswer(stateHashReport.correlationId(), true))
+                    {
+                        listener.onStateHashReport(stateHashReport);
+                    }
+                    break;
+
+                default:
+                    break;
+            }
+        }
+        catch (final Exception ex)
+        {
+            context.errorHandler().onError(ex);
+        }
+    }
+
+    private void onExecutionReport(final DirectBuffer buffer, final int body)
+    {
+        executionReport.wrap(buffer, body, header.blockLength(), header.version());
+        final long correlationId = executionReport.correlationId();
+        if (ExecutionReportDecoder.correlationIdNullValue() == correlationId ||
+            onAnswer(correlationId, Bool.TRUE == executionReport.lastOfCommand()))
+        {
+            listener.onExecutionReport(executionReport);
+        }
+    }
+
+    private void onCommandResult()
+    {
+        final long correlationId = commandResult.correlationId();
+        final int slot = pending.find(correlationId);
+        if (isUnknownEnvelope())
+        {
+            onUnknownEnvelope(slot);
+        }
+        else if (isEvictedVerdict() ||
+            (isStaleOrder() && (PendingCommands.NULL_SLOT == slot || pending.sendCount(slot) > 1)))
+        {
+            if (PendingCommands.NULL_SLOT != slot)
+            {
+                remember(correlationId);
+                onOutcomeUnknown(slot);
+            }
+        }
+        else if (onAnswer(correlationId, true))
+        {
+            listener.onCommandResult(commandResult);
+        }
+    }
+
+    /** Whether the cluster's feature level lacks the envelope. It has then not processed the command inside. */
+    private boolean isUnknownEnvelope()
+    {
+        return RejectCode.UNKNOWN_MESSAGE == commandResult.code() &&
+            (AttributedCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId() ||
+            IdempotentCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId());
+    }
+
+    /**
+     * Resends without the envelope. A command sent twice is rejected twice; only the first reject triggers the resend.
+     */
+    private void onUnknownEnvelope(final int slot)
+    {
+        final int templateId = commandResult.refTemplateId();
+        if (PendingCommands.NULL_SLOT != slot && pending.removeEnvelope(slot, templateId))
+        {
+            resend(slot, context.nanoClock().nanoTime());
+            if (IdempotentCommandEncoder.TEMPLATE_ID == templateId)
+            {
+                listener.onRequestKeyIgnored(commandResult.correlationId());
+            }
+        }
+    }
+
+    /** Whether the cluster has evicted the idempotency key's record, so that an earlier copy may have been applied. */
+    private boolean isEvictedVerdict()
+    {
+        return RejectCode.STALE_REQUEST == commandResult.code() &&
+            IdempotentCommandEncoder.TEMPLATE_ID == commandResult.refTemplateId();
+    }
+
+    /**
+     * Whether an order or move was rejected as too old. After a resend, an earlier copy may still have been applied.
+     */
+    private boolean isStaleOrder()
+    {
+        final int templateId = commandResult.refTemplateId();
+        return RejectCode.STALE_REQUEST == commandResult.code() &&
+            (NewOrderDecoder.TEMPLATE_ID == templateId || NewOrderAgainDecoder.TEMPLATE_ID == templateId ||
+            NewOrderListDecoder.TEMPLATE_ID == templateId || NewLinkedOrdersDecoder.TEMPLATE_ID == templateId ||
+            NewTrailingStopDecoder.TEMPLATE_ID == templateId ||
+            ReplaceOrderDecoder.TEMPLATE_ID == templateId || MoveOrderDecoder.TEMPLATE_ID == templateId);
+    }
+
+    /**
+     * Records a response, or a part of one. Returns whether to deliver it: a command sent twice gets two responses, and
+     * the duplicate is suppressed.
+     */
+    private boolean onAnswer(final long correlationId, final boolean isLast)
+    {
+        final int slot = pending.find(correlationId);
+        if (PendingCommands.NULL_SLOT == slot)
+        {
+            if (answered.contains(correlationId))
+            {
+                return false;
+            }
+            // A late response, after the outcome was reported as unknown. Deliver it, but only once.
+            if (isLast)
+            {
+                remember(correlationId);
+            }
+            return true;
+        }
+        if (isLast)
+        {
+            if (pending.sendCount(slot) > 1)
+            {
+                remember(correlationId);
+            }
+            pending.remove(slot);
+        }
+        return true;
+    }
+
+    private void remember(final long correlationId)
+    {
+        final int index = answeredCount++ & (REMEMBERED_ANSWERS - 1);
+        answered.remove(answeredRing[index]);
+        answeredRing[index] = correlationId;
+        answered.add(correlationId);
+    }
+
+    private int resendAfterConnect(final long nowNs)
+    {
+        int count = 0;
+        for (int slot = pending.resendCursor();
+            PendingCommands.NULL_SLOT != slot && count < RESEND_BATCH && resend(slot, nowNs);
+            slot = pending.resendCursor())
+        {
+            pending.advanceResendCursor();
+            count++;
+        }
+        return count;
+    }
+
+    private int resendOverdue(final long nowNs)
+    {
+        int count = 0;
+        if (PendingCommands.NULL_SLOT == pending.resendCursor() && transport.isConnected())
+        {
+            // The list is ordered by first send, so the scan stops at the first command that is too recent.
+            for (int slot = pending.head();
+                PendingCommands.NULL_SLOT != slot && nowNs - pending.firstSentNs(slot) >= resendIntervalNs;
+                slot = pending.next(slot))
+            {
+                if (nowNs - pending.resendAtNs(slot) >= 0)
+                {
+                    if (count == RESEND_BATCH || !resend(slot, nowNs))
+                    {
+                        break;
+                    }
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
+    private boolean resend(final int slot, final long nowNs)
+    {
+        if (ClusterTransport.OFFERED != transport.offer(pending.buffer(), pending.offset(slot), pending.length(slot)))
+        {
+            return false;
+        }
+        pending.onResent(slot, nowNs, resendIntervalNs);
+        resendCount++;
+        return true;
+    }
+
+    private int expire(final long nowNs)
+    {
+        int count = 0;
+        for (int slot = pending.head();
+            PendingCommands.NULL_SLOT != slot && nowNs - pending.firstSentNs(slot) >= context.replyTimeoutNs();
+            slot = pending.head())
+        {
+            onOutcomeUnknown(slot);
+            count++;
+        }
+        return count;
+    }
+
+    private void onOutcomeUnknown(final int slot)
+    {
+        final long correlationId = pending.correlationId(slot);
+        final int templateId = pending.templateId(slot);
+        pending.remove(slot);
+        try
+        {
+            listener.onOutcomeUnknown(correlationId, templateId);
+        }
+        catch (final Exception ex)
+        {
+            context.errorHandler().onError(ex);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.lockstep.gateway.limits;
+
+/** A fixed-window counter: it resets to 0 at the start of each window. Not thread-safe. */
+final class FixedWindowCounter
+{
+    private final long lengthMs;
+    private long window;
+    private long count;
+
+    FixedWindowCounter(final long lengthMs)
+    {
+        this.lengthMs = lengthMs;
+    }
+
+    long add(final long nowMs, final long amount)
+    {
+        final long current = nowMs / lengthMs;
+        if (current != window)
+        {
+            window = current;
+            count = 0;
+        }
+        count += amount;
+        return count;
+    }
+
+    long count(final long nowMs)
+    {
+        return add(nowMs, 0);
+    }
+
+    /** Seconds until the window ends, rounded up; at least 1. */
+    long secondsLeft(final long nowMs)
+    {
+        return (lengthMs - nowMs % lengthMs + 999) / 1_000;
+    }
+}

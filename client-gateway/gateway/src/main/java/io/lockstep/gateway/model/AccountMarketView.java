@@ -1,0 +1,77 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.LinkedOrders;
+import io.lockstep.projection.OrderView;
+
+import java.util.function.UnaryOperator;
+
+/**
+ * One account's open orders, recent closed orders and recent trades in one instrument. Each history is allocated with
+ * its first entry. Not thread-safe.
+ */
+final class AccountMarketView
+{
+    final int instrumentId;
+    final LinkedOrders openOrders = new LinkedOrders();
+    private final HistoryGap missing;
+    private BoundedHistory<OrderHistoryEntry> closedOrders;
+    private BoundedHistory<AccountTrade> trades;
+
+    /** {@code missing} is null if the model has the account's full history. */
+    AccountMarketView(final int instrumentId, final HistoryGap missing)
+    {
+        this.instrumentId = instrumentId;
+        this.missing = missing;
+    }
+
+    /** Do not modify the result: it may be a temporary empty history. */
+    BoundedHistory<OrderHistoryEntry> closedOrders()
+    {
+        return null != closedOrders ? closedOrders : BoundedHistory.lacking(missing, HistoryGap::orderId, true);
+    }
+
+    /** Do not modify the result: it may be a temporary empty history. */
+    BoundedHistory<AccountTrade> trades()
+    {
+        return null != trades ? trades : BoundedHistory.lacking(missing, HistoryGap::tradeId, true);
+    }
+
+    /** Adds a closed order. Returns the evicted order, which may belong to any account, or null. */
+    OrderHistoryEntry add(final HistoryPool<OrderHistoryEntry> pool, final OrderView closed)
+    {
+        closedOrders = closedOrders();
+        return pool.add(closedOrders, new OrderHistoryEntry(closed));
+    }
+
+    void add(final HistoryPool<AccountTrade> pool, final AccountTrade trade)
+    {
+        trades = trades();
+        pool.add(trades, trade);
+    }
+
+    void image(
+        final ModelImage image,
+        final HistoryPool<OrderHistoryEntry> orderPool,
+        final HistoryPool<AccountTrade> tradePool,
+        final UnaryOperator<OrderView> order)
+    {
+        final BoundedHistory<OrderHistoryEntry> savedOrders = orderPool.image(
+            image, closedOrders(), new OrderHistoryEntry(OrderCodec.BLANK),
+            (entry) -> new OrderHistoryEntry(order.apply(entry.order())));
+        final BoundedHistory<AccountTrade> savedTrades =
+            tradePool.image(image, trades(), AccountTrade.NONE, (trade) -> trade.image(image));
+        if (image.isReading())
+        {
+            closedOrders = savedOrders.nullIfEquivalent(closedOrders());
+            trades = savedTrades.nullIfEquivalent(trades());
+        }
+    }
+
+    /** No trade of an order has been evicted if the retained trades add up to its filled quantity. */
+    boolean hasAllTradesOf(final OrderView order)
+    {
+        return null != order && instrumentId == order.instrumentId() &&
+            order.cumQuantity() == trades().entries().stream().filter((trade) -> trade.orderId() == order.orderId())
+                .mapToLong((trade) -> trade.trade().quantity()).sum();
+    }
+}

@@ -1,0 +1,31 @@
+package io.lockstep.gateway.model;
+
+import io.lockstep.projection.OrderView;
+
+/** Adapts an order to {@link HistoryEntry}. */
+record OrderHistoryEntry(OrderView order) implements HistoryEntry
+{
+    @Override
+    public long entryId()
+    {
+        return order.orderId();
+    }
+
+    @Override
+    public long orderId()
+    {
+        return order.orderId();
+    }
+
+    @Override
+    public long timeNs()
+    {
+        return order.updateTimeNs();
+    }
+
+    @Override
+    public long eventSeq()
+    {
+        return order.updateEventSeq();
+    }
+}

@@ -1,0 +1,52 @@
+package io.lockstep.gateway.store;
+
+import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.gateway.ApiErrors;
+
+import java.time.Instant;
+
+/**
+ * The first event covered by the tables of public trades, deposits, withdrawals and client order ids. A store that an
+ * earlier release filled has no rows in them from before its upgrade.
+ *
+ * @param since the time of the event {@code sinceSeq}.
+ */
+record HistoryCoverage(long sinceSeq, Instant since)
+{
+    /** Reads the coverage. Throws a retryable error if the tables have not reached {@code eventSeq}. */
+    static HistoryCoverage require(final StoreSession store, final long eventSeq)
+    {
+        final Row row =
+            store.select("since_seq, since_at, event_seq FROM KS.history_progress WHERE id = ?", "main").one();
+        if (null == row || row.getLong(2) < eventSeq)
+        {
+            throw ApiErrors.busy("the store has this history up to event " + (null == row ? 0 : row.getLong(2)) +
+                ", this needs it up to " + eventSeq);
+        }
+        // A null time means that no row has been written since the upgrade.
+        return new HistoryCoverage(row.getLong(0), row.isNull(1) ? Instant.now() : row.getInstant(1));
+    }
+
+    /** Throws if the order and fill tables are incomplete, because the bridge is or was configured to omit them. */
+    static void requireOrders(final StoreSession store, final long progressEventSeq)
+    {
+        final Row row = store.select("since_seq, event_seq FROM KS.history_progress WHERE id = ?", "orders").one();
+        if (null != row && (row.getLong(0) > 1 || row.getLong(1) < progressEventSeq))
+        {
+            throw ApiErrors.tooFarBack(
+                "the store was told to omit old orders and trades; an administrator can have it filled with them");
+        }
+    }
+
+    boolean isWhole()
+    {
+        return sinceSeq <= 1;
+    }
+
+    /** The error for a query that reaches back before the covered range. */
+    RuntimeException tooFarBack(final String subject)
+    {
+        return ApiErrors.tooFarBack("the store has " + subject + " from " + since +
+            " on; an administrator can have it filled with the older ones");
+    }
+}

@@ -1,0 +1,121 @@
+package io.lockstep.gateway.store;
+
+import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.projection.OrderProgress;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderTerms;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decodes a batch of rows of the table {@code orders}, joined with their order lists and trailing stops. A row, or the
+ * whole table, may lack columns that an earlier release did not write.
+ */
+final class OrderRowDecoder
+{
+    private final OrderListLookup lists;
+    private final Map<Long, Row> trailingStops = new HashMap<>();
+
+    OrderRowDecoder(final StoreSession store, final Collection<Row> orders)
+    {
+        lists = new OrderListLookup(store, orders.stream().map((order) -> order.getLong("order_id")).toList());
+        store.selectAll(
+            "* FROM KS.trailing_stops WHERE order_id IN ?",
+            orders.stream().filter((order) -> !isExpired(order) && OrderState.isConditional(typeOf(order)))
+                .map((order) -> order.getLong("order_id")).toList())
+            .forEach((row) -> trailingStops.put(row.getLong("order_id"), row));
+    }
+
+    /** The first columns of a long-lived order reach their TTL before the others. */
+    static boolean isExpired(final Row order)
+    {
+        return null == order || order.isNull("order_type");
+    }
+
+    static boolean isClosed(final Row order)
+    {
+        final OrderStatus status = OrderStatus.valueOf(order.getString("status"));
+        return OrderStatus.FILLED == status || OrderStatus.CANCELED == status || OrderStatus.EXPIRED == status;
+    }
+
+    boolean wasPending(final long orderId)
+    {
+        return OrderState.NONE != lists.pendingSinceNs(orderId);
+    }
+
+    OrderState decode(final Row row)
+    {
+        return decode(row, timeNs(row, "updated_at"));
+    }
+
+    OrderState decode(final Row row, final long updateTimeNs)
+    {
+        final long orderId = row.getLong("order_id");
+        final OrderTerms terms = new OrderTerms(
+            orderId, row.getLong("user_id"), row.getInt("instrument_id"), row.getString("client_order_id"),
+            number(row, "price"), number(row, "quantity"), number(row, "quote_quantity"), number(row, "stop_price"),
+            number(row, "display_quantity"), timeNs(row, "expire_at"), Side.valueOf(row.getString("side")),
+            typeOf(row), TimeInForce.valueOf(row.getString("time_in_force")),
+            has(row, "self_trade_prevention") ?
+                SelfTradePrevention.valueOf(row.getString("self_trade_prevention")) : SelfTradePrevention.NULL_VAL,
+            wasPending(orderId) ? lists.pendingSinceNs(orderId) : timeNs(row, "created_at"),
+            row.isNull("replaces_order_id") ? OrderView.NO_ORDER : row.getLong("replaces_order_id"));
+        final Row trailing = trailingStops.get(orderId);
+        final int pendingDelta = has(row, "pending_trailing_delta") ? row.getInt("pending_trailing_delta") : 0;
+        return new OrderView(terms, new OrderProgress(
+            row.getLong("leaves_quantity"), 0, row.getLong("cum_quantity"), row.getLong("cum_quote_amount"),
+            workingTimeNs(row), updateTimeNs, row.getLong("event_seq"), OrderStatus.valueOf(row.getString("status")),
+            row.isNull("close_reason") ? CloseReason.NONE : CloseReason.valueOf(row.getString("close_reason")),
+            !isClosed(row), lists.idOf(orderId), null == trailing ? pendingDelta : trailing.getInt("trailing_delta"),
+            // The row's last update is the event that started the trailing.
+            null == trailing || trailing.isNull("from_price") ? OrderState.NONE : timeNs(trailing, "updated_at")));
+    }
+
+    private static OrderType typeOf(final Row order)
+    {
+        return OrderType.valueOf(order.getString("order_type"));
+    }
+
+    private static long workingTimeNs(final Row row)
+    {
+        if (OrderState.isConditional(typeOf(row)))
+        {
+            return timeNs(row, "triggered_at");
+        }
+        // A pending order of a list has no hold yet.
+        return row.isNull("hold_asset_id") ? OrderState.NONE : timeNs(row, "created_at");
+    }
+
+    private static boolean has(final Row row, final String column)
+    {
+        return row.getColumnDefinitions().contains(column) && !row.isNull(column);
+    }
+
+    private static long number(final Row row, final String column)
+    {
+        return row.isNull(column) ? OrderState.NONE : row.getLong(column);
+    }
+
+    /** The nanosecond column is stale when an earlier release has written the row since. */
+    static long timeNs(final Row row, final String column)
+    {
+        if (row.isNull(column))
+        {
+            return OrderState.NONE;
+        }
+        final long timeMs = row.getInstant(column).toEpochMilli();
+        final String exact = column + "_ns";
+        return has(row, exact) && TimeUnit.NANOSECONDS.toMillis(row.getLong(exact)) == timeMs ?
+            row.getLong(exact) : TimeUnit.MILLISECONDS.toNanos(timeMs);
+    }
+}

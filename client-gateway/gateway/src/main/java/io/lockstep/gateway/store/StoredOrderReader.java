@@ -1,0 +1,297 @@
+package io.lockstep.gateway.store;
+
+import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.OlderHistory.Dropped;
+import io.lockstep.projection.OrderState;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.concurrent.TimeUnit;
+
+/** Reads an account's closed orders from the store, sorted by id or by the time of their last change. Stateless. */
+final class StoredOrderReader
+{
+    private static final int ORDERS_PER_BATCH = 100;
+    private static final String ACCEPTED = "ACCEPTED";
+    private static final String PENDING = "PENDING";
+    /** WRITETIME of a column that every row has gives the event time in microseconds. */
+    private static final String HISTORY_COLUMNS = "account_seq, order_id, event_seq, created_at, " +
+        "WRITETIME(event_type), instrument_id, event_type FROM KS.order_history";
+    private static final String FILL_COLUMNS =
+        "account_seq, order_id, output_sequence, settled_at, WRITETIME(price), instrument_id FROM KS.user_trades";
+
+    private final StoreSession store;
+
+    /** An event in an order's history. {@code eventType} is null if the query does not need it. */
+    private record Change(long accountSeq, long orderId, long eventSeq, long timeNs, String eventType)
+    {
+    }
+
+    StoredOrderReader(final StoreSession store)
+    {
+        this.store = store;
+    }
+
+    List<OrderState> find(
+        final long accountId, final HistoryQuery query, final Dropped dropped, final QueryTimeout timeout)
+    {
+        final PeekableChanges changes = new PeekableChanges(query.isByTime() ?
+            lastChanges(accountId, query, dropped, timeout) : beginnings(accountId, query, dropped, timeout));
+        final List<OrderState> found = new ArrayList<>();
+        while (found.size() < query.limit() && changes.hasNext())
+        {
+            timeout.check();
+            final List<Change> some = next(changes, query);
+            final Map<Long, Row> orders = new HashMap<>();
+            store.selectAll(
+                "* FROM KS.orders WHERE order_id IN ?", some.stream().map(Change::orderId).distinct().toList())
+                .forEach((row) -> orders.put(row.getLong("order_id"), row));
+            final OrderRowDecoder decoder = new OrderRowDecoder(store, orders.values());
+            for (final Change change : some)
+            {
+                final OrderState order = read(change, orders.get(change.orderId()), decoder, query, dropped);
+                if (null != order && found.size() < query.limit())
+                {
+                    found.add(order);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns those of the given orders that had closed by {@code lastEventSeq}, keyed by id. */
+    Map<Long, OrderState> closedOrders(final Collection<Long> orderIds, final long lastEventSeq)
+    {
+        final List<Row> rows = store.selectAll("* FROM KS.orders WHERE order_id IN ?", orderIds);
+        final OrderRowDecoder decoder = new OrderRowDecoder(store, rows);
+        final Map<Long, OrderState> closedOrders = new HashMap<>();
+        for (final Row row : rows)
+        {
+            if (!OrderRowDecoder.isExpired(row) && row.getLong("event_seq") <= lastEventSeq &&
+                OrderRowDecoder.isClosed(row))
+            {
+                closedOrders.put(row.getLong("order_id"), decoder.decode(row));
+            }
+        }
+        return closedOrders;
+    }
+
+    /** Returns the latest order with this client order id in a market, or null. */
+    OrderState findByClientOrderId(
+        final long accountId,
+        final int instrumentId,
+        final String clientOrderId,
+        final Dropped dropped,
+        final QueryTimeout timeout)
+    {
+        final HistoryCoverage coverage = HistoryCoverage.require(store, dropped.eventSeq());
+        Row name = store.select(
+            "order_id FROM KS.orders_by_client_id WHERE user_id = ? AND client_order_id = ? AND instrument_id = ?",
+            accountId, clientOrderId, instrumentId).one();
+        if (null == name && !coverage.isWhole())
+        {
+            name = scanForClientOrderId(accountId, instrumentId, clientOrderId, coverage, timeout);
+        }
+        final Row order = null == name ? null :
+            store.select("* FROM KS.orders WHERE order_id = ?", name.getLong("order_id")).one();
+        return OrderRowDecoder.isExpired(order) ? null : new OrderRowDecoder(store, List.of(order)).decode(order);
+    }
+
+    /** Scans the order history, since an earlier release did not index orders by client order id. */
+    private Row scanForClientOrderId(
+        final long accountId,
+        final int instrumentId,
+        final String clientOrderId,
+        final HistoryCoverage coverage,
+        final QueryTimeout timeout)
+    {
+        final AccountEventScanner scanner = new AccountEventScanner(store, accountId, false);
+        scanner.within(0, TimeUnit.MILLISECONDS.toNanos(coverage.since().toEpochMilli()));
+        final Iterator<Row> rows = scanner.rows(
+            "order_id, instrument_id, client_order_id, event_type FROM KS.order_history",
+            (row) -> ACCEPTED.equals(row.getString("event_type")) && instrumentId == row.getInt("instrument_id") &&
+            clientOrderId.equals(row.getString("client_order_id")), timeout);
+        return rows.hasNext() ? rows.next() : null;
+    }
+
+    /** Takes the next batch. A query by time never splits changes with equal times, and sorts those by order id. */
+    private static List<Change> next(final PeekableChanges changes, final HistoryQuery query)
+    {
+        final List<Change> some = new ArrayList<>();
+        while (changes.hasNext() && (some.size() < ORDERS_PER_BATCH ||
+            query.isByTime() && changes.peek().timeNs() == some.get(some.size() - 1).timeNs()))
+        {
+            some.add(changes.next());
+        }
+        if (query.isByTime())
+        {
+            final Comparator<Change> order =
+                Comparator.comparingLong(Change::timeNs).thenComparingLong(Change::orderId);
+            some.sort(query.isOldestFirst() ? order : order.reversed());
+        }
+        return some;
+    }
+
+    private Iterator<Change> beginnings(
+        final long accountId, final HistoryQuery query, final Dropped dropped, final QueryTimeout timeout)
+    {
+        final AccountEventScanner scanner = new AccountEventScanner(store, accountId, query.isOldestFirst());
+        scanner.within(beginNs(query), Math.min(query.endNs(), dropped.timeNs()));
+        return changes(scanner.rows(
+            HISTORY_COLUMNS,
+            (row) -> isBeginning(row.getString("event_type")) && AccountEventScanner.isInMarket(row, query),
+            timeout), true);
+    }
+
+    /** The creation time of the order {@code fromId}, as a lower bound for the scan; 0 if unknown. */
+    long beginNs(final HistoryQuery query)
+    {
+        final Row order = query.fromId() <= 0 ? null :
+            store.select("created_at FROM KS.orders WHERE order_id = ?", query.fromId()).one();
+        if (null == order || order.isNull(0))
+        {
+            return 0;
+        }
+        final long pendingSinceNs = new OrderListLookup(store, List.of(query.fromId())).pendingSinceNs(query.fromId());
+        return OrderState.NONE == pendingSinceNs ? OrderRowDecoder.timeNs(order, "created_at") : pendingSinceNs;
+    }
+
+    private Iterator<Change> lastChanges(
+        final long accountId, final HistoryQuery query, final Dropped dropped, final QueryTimeout timeout)
+    {
+        final AccountEventScanner scanner = new AccountEventScanner(store, accountId, query.isOldestFirst());
+        scanner.within(query.startNs(), Math.min(query.endNs(), dropped.timeNs()));
+        return new MergedChanges(
+            changes(scanner.rows(HISTORY_COLUMNS, (row) -> AccountEventScanner.isInMarket(row, query), timeout), false),
+            changes(scanner.rows(FILL_COLUMNS, (row) -> AccountEventScanner.isInMarket(row, query), timeout), false),
+            query.isOldestFirst());
+    }
+
+    private static Iterator<Change> changes(final Iterator<Row> rows, final boolean keepsType)
+    {
+        return new Iterator<>()
+        {
+            @Override
+            public boolean hasNext()
+            {
+                return rows.hasNext();
+            }
+
+            @Override
+            public Change next()
+            {
+                final Row row = rows.next();
+                return new Change(row.getLong(0), row.getLong(1), row.getLong(2),
+                    AccountEventScanner.timeNs(row.getInstant(3), row.getLong(4)),
+                    keepsType ? row.getString("event_type") : null);
+            }
+        };
+    }
+
+    /** An iterator with one element of lookahead. */
+    private static final class PeekableChanges
+    {
+        private final Iterator<Change> changes;
+        private Change next;
+
+        private PeekableChanges(final Iterator<Change> changes)
+        {
+            this.changes = changes;
+        }
+
+        private boolean hasNext()
+        {
+            next = null == next && changes.hasNext() ? changes.next() : next;
+            return null != next;
+        }
+
+        private Change peek()
+        {
+            return next;
+        }
+
+        private Change next()
+        {
+            final Change taken = next;
+            next = null;
+            return taken;
+        }
+    }
+
+    /** Merges two iterators that are sorted by account sequence. */
+    private static final class MergedChanges implements Iterator<Change>
+    {
+        private final Iterator<Change> left;
+        private final Iterator<Change> right;
+        private final boolean isAscending;
+        private Change nextLeft;
+        private Change nextRight;
+
+        private MergedChanges(final Iterator<Change> left, final Iterator<Change> right, final boolean isAscending)
+        {
+            this.left = left;
+            this.right = right;
+            this.isAscending = isAscending;
+        }
+
+        @Override
+        public boolean hasNext()
+        {
+            nextLeft = null == nextLeft && left.hasNext() ? left.next() : nextLeft;
+            nextRight = null == nextRight && right.hasNext() ? right.next() : nextRight;
+            return null != nextLeft || null != nextRight;
+        }
+
+        @Override
+        public Change next()
+        {
+            if (!hasNext())
+            {
+                throw new NoSuchElementException();
+            }
+            final boolean isLeft = null == nextRight ||
+                null != nextLeft && nextLeft.accountSeq() < nextRight.accountSeq() == isAscending;
+            final Change next = isLeft ? nextLeft : nextRight;
+            nextLeft = isLeft ? null : nextLeft;
+            nextRight = isLeft ? nextRight : null;
+            return next;
+        }
+    }
+
+    /**
+     * Returns null if the order does not match, or this change is not its sort position: by time, that is its last
+     * change.
+     */
+    private static OrderState read(
+        final Change change, final Row row, final OrderRowDecoder decoder,
+        final HistoryQuery query, final Dropped dropped)
+    {
+        if (OrderRowDecoder.isExpired(row) || row.getLong("event_seq") > dropped.eventSeq() ||
+            change.orderId() < query.fromId() || query.isByTime() && row.getLong("event_seq") != change.eventSeq() ||
+            ACCEPTED.equals(change.eventType()) && decoder.wasPending(change.orderId()))
+        {
+            return null;
+        }
+        // An order row from an earlier release has only milliseconds; the change has microseconds.
+        final long updateTimeNs =
+            Math.max(OrderRowDecoder.timeNs(row, "updated_at"), query.isByTime() ? change.timeNs() : 0);
+        if (!OrderRowDecoder.isClosed(row) || updateTimeNs < query.startNs() || updateTimeNs > query.endNs())
+        {
+            return null;
+        }
+        return decoder.decode(row, updateTimeNs);
+    }
+
+    /** Whether an event type can start an order's history. A pending order has both types: PENDING, then ACCEPTED. */
+    static boolean isBeginning(final String eventType)
+    {
+        return ACCEPTED.equals(eventType) || PENDING.equals(eventType);
+    }
+}

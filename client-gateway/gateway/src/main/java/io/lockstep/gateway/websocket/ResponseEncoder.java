@@ -1,0 +1,100 @@
+package io.lockstep.gateway.websocket;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.lockstep.gateway.ApiException;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+/** Encodes WebSocket responses as JSON. Stateless. */
+final class ResponseEncoder
+{
+    /** Writes a part of a response. */
+    interface Part
+    {
+        /** The output is in memory, so no I/O error occurs. */
+        void write(JsonGenerator json) throws IOException;
+    }
+
+    static final Part NULL = JsonGenerator::writeNull;
+
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    private ResponseEncoder()
+    {
+    }
+
+    /** Encodes a JSON object with the given fields. */
+    static byte[] of(final Part fields)
+    {
+        return write((json) ->
+        {
+            json.writeStartObject();
+            fields.write(json);
+            json.writeEndObject();
+        });
+    }
+
+    static byte[] write(final Part value)
+    {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
+        try (JsonGenerator json = FACTORY.createGenerator(bytes))
+        {
+            value.write(json);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** A value that is already JSON. It bypasses the generator, which fails on an unpaired surrogate. */
+    static Part raw(final String value)
+    {
+        return (json) ->
+        {
+            json.writeRawValue("");
+            json.flush();
+            ((OutputStream)json.getOutputTarget()).write(value.getBytes(StandardCharsets.UTF_8));
+        };
+    }
+
+    /** Writes an error in the same format as the HTTP API. */
+    static void error(final JsonGenerator json, final ApiException error) throws IOException
+    {
+        json.writeStartObject();
+        json.writeNumberField("code", error.code());
+        json.writeStringField("msg", error.getMessage());
+        if (null != error.detail())
+        {
+            json.writeStringField("detail", error.detail());
+        }
+        json.writeEndObject();
+    }
+
+    /** Writes the request's id; JSON null if the request had none or could not be parsed. */
+    static void id(final JsonGenerator json, final ClientMessage message) throws IOException
+    {
+        json.writeFieldName("id");
+        if (null == message || null == message.id())
+        {
+            json.writeNull();
+        }
+        else
+        {
+            message.id().write(json);
+        }
+    }
+
+    /** The parse error's message, without the location and source excerpt that Jackson appends. */
+    static String firstLine(final IOException ex)
+    {
+        return ex instanceof JsonProcessingException jackson ? jackson.getOriginalMessage() : ex.getMessage();
+    }
+}
