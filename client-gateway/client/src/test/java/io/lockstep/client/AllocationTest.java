@@ -13,7 +13,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Sending, answering, sending again and verifying events cost no heap once warm. */
+/** Sending, receiving, resending and verifying events do not allocate after warm-up. */
 class AllocationTest
 {
     private static final int WARM_UP = 50_000;

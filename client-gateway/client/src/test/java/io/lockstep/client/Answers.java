@@ -12,7 +12,7 @@ import org.agrona.ExpandableArrayBuffer;
 
 import java.util.Arrays;
 
-/** What an exchange would answer. */
+/** Encodes the responses that an exchange would send. */
 final class Answers
 {
     private Answers()

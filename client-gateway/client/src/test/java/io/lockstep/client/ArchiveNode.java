@@ -26,8 +26,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What a node is to a tail: a media driver and an archive of its own, to which a stream of events is recorded with the
- * geometry of the product. A test turns the archive's crank through a thread, so that it can be made to hang.
+ * A stand-in node for an event tail: its own media driver and archive, recording events with the production term length
+ * and MTU. The test's own thread drives the archive, so that it can be made to hang.
  */
 final class ArchiveNode implements AutoCloseable
 {

@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the client refuses to send, one row each: the message names the field and the rule. */
+/** The arguments that the client rejects, one row each. The message must name the field and the rule. */
 class ArgumentsTest
 {
     private static final String LONG_ID = "a".repeat(37);
@@ -37,7 +37,7 @@ class ArgumentsTest
     }
 
     @TestFactory
-    Stream<DynamicTest> shouldRefuse()
+    Stream<DynamicTest> shouldReject()
     {
         return Stream.of(
             new Row("accountId must be 1 to 2^53 - 1: 0", (c) -> c.newOrder(order().accountId(0))),
@@ -91,7 +91,7 @@ class ArgumentsTest
     }
 
     @TestFactory
-    Stream<DynamicTest> shouldRefuseChanges()
+    Stream<DynamicTest> shouldRejectChanges()
     {
         return Stream.of(
             new Row("accountId", (c) -> c.replaceOrder(replacement().accountId(0))),
@@ -180,12 +180,12 @@ class ArgumentsTest
     }
 
     @Test
-    void shouldRefuseConfigurationThatIsNotValid()
+    void shouldRejectConfigurationThatIsNotValid()
     {
-        assertRefused("listener must be given", new ExchangeClient.Context());
-        assertRefused("maxInFlight must be 1 to 65536: 0", context().maxInFlight(0));
-        assertRefused("keepAliveIntervalNs must be 1 to 1000000000", context().keepAliveIntervalNs(1_000_000_001));
-        assertRefused("replyTimeoutNs", context().replyTimeoutNs(0));
+        assertRejected("listener must be given", new ExchangeClient.Context());
+        assertRejected("maxInFlight must be 1 to 65536: 0", context().maxInFlight(0));
+        assertRejected("keepAliveIntervalNs must be 1 to 1000000000", context().keepAliveIntervalNs(1_000_000_001));
+        assertRejected("replyTimeoutNs", context().replyTimeoutNs(0));
         for (final String endpoints : new String[]{ null, "", "127.0.0.1:20002", "0=127.0.0.1", "0=a:1,", "x=a:1" })
         {
             final IllegalArgumentException ex = assertThrows(
@@ -197,7 +197,7 @@ class ArgumentsTest
         assertTrue(ex.getMessage().startsWith("a key must be given"), ex.getMessage());
     }
 
-    private void assertRefused(final String message, final ExchangeClient.Context context)
+    private void assertRejected(final String message, final ExchangeClient.Context context)
     {
         final IllegalArgumentException ex = assertThrows(IllegalArgumentException.class, () -> client(context));
         assertTrue(ex.getMessage().startsWith(message), ex.getMessage());

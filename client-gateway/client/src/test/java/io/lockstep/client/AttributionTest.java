@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Who asked for a command goes before it, to an exchange that can record it. */
+/** The audit envelope precedes a command, and is dropped for an exchange that cannot record it. */
 class AttributionTest
 {
     private static final String LONGEST_NAME = "~".repeat(64);
@@ -151,7 +151,7 @@ class AttributionTest
         assertEquals(List.of("result " + correlationId + " UNKNOWN_MESSAGE"), listener.lines);
     }
 
-    private void assertRefused(final String expected, final String requestedBy, final String reason)
+    private void assertRejected(final String expected, final String requestedBy, final String reason)
     {
         assertEquals(expected, assertThrows(
             IllegalArgumentException.class,
@@ -162,12 +162,12 @@ class AttributionTest
     @Test
     void shouldNameWhatCannotBeSent()
     {
-        assertRefused("requestedBy must have 1 to 64 printable ASCII characters: null", null, "");
-        assertRefused("requestedBy must have 1 to 64 printable ASCII characters: ", "", "");
-        assertRefused("requestedBy must have 1 to 64 printable ASCII characters: J\u00f6rg", "J\u00f6rg", "");
-        assertRefused(
+        assertRejected("requestedBy must have 1 to 64 printable ASCII characters: null", null, "");
+        assertRejected("requestedBy must have 1 to 64 printable ASCII characters: ", "", "");
+        assertRejected("requestedBy must have 1 to 64 printable ASCII characters: J\u00f6rg", "J\u00f6rg", "");
+        assertRejected(
             "requestedBy must have 1 to 64 printable ASCII characters: " + LONGEST_NAME + "a", LONGEST_NAME + "a", "");
-        assertRefused("reason must have at most 128 bytes in UTF-8: it has 129", "alice", LONGEST_REASON + ".");
+        assertRejected("reason must have at most 128 bytes in UTF-8: it has 129", "alice", LONGEST_REASON + ".");
 
         assertThrows(
             IllegalArgumentException.class,

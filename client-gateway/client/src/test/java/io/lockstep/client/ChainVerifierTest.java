@@ -72,7 +72,7 @@ class ChainVerifierTest
     }
 
     @Test
-    void shouldRefuseAnotherChain()
+    void shouldRejectAnotherChain()
     {
         final ChainVerifier verifier = new ChainVerifier(Checkpoint.START, 6);
         assertProblem("chain id mismatch: chainId=18446744073709551611 expected=6", verify(verifier, SCRIPT, 0));

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Lets in who knows the secret: challenge with a nonce, as the nodes do. */
+/** Challenge-response authentication with a nonce, as on the nodes. */
 final class ChallengingAuthenticator implements Authenticator
 {
     private static final byte[] NONCE = "a nonce of thirty-two bytes, 32.".getBytes(StandardCharsets.US_ASCII);

@@ -104,7 +104,7 @@ class ClusterSessionTest
     }
 
     @Test
-    void shouldRefuseWrongSecretAtOnce()
+    void shouldRejectWrongSecretAtOnce()
     {
         cluster.start();
         final AuthenticationException ex = assertThrows(AuthenticationException.class, () ->

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A chain of events as a node would record them, and ways to spoil it. */
+/** A chain of events as a node would record it, with ways to corrupt it. */
 final class EventScript
 {
     static final byte UNFRAGMENTED = FrameDescriptor.UNFRAGMENTED;

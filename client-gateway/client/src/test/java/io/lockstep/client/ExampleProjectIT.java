@@ -19,9 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * What another project does with the packaged client, against a real node.
- */
+/** Runs the example project with the packaged client against a real node. */
 @Timeout(600)
 class ExampleProjectIT
 {

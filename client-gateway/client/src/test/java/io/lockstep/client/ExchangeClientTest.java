@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Pending, answered, sent again, unknown: against a transport that the test drives. */
+/** Responses, resends and unknown outcomes, against a fake transport. */
 class ExchangeClientTest
 {
     private static final int MAX_IN_FLIGHT = 8;

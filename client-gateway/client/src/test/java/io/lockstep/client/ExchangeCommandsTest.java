@@ -50,7 +50,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What each command looks like on the wire, and which must wait for which. */
+/** The wire encoding of each command, and which commands back pressure which. */
 class ExchangeCommandsTest
 {
     private static final long ALICE = 1001;
@@ -222,7 +222,7 @@ class ExchangeCommandsTest
     }
 
     @Test
-    void shouldRefuseWhatAnOrderOfAListCannotHave()
+    void shouldRejectWhatAnOrderOfAListCannotHave()
     {
         final OrderListRequest list = list();
         list.second().expireTimeNs(7);

@@ -6,7 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A transport that a test drives: keeps what was sent, delivers what the test gives it. */
+/** A transport that records sent messages, and delivers those that the test supplies. */
 final class FakeTransport implements ClusterTransport
 {
     final List<byte[]> sent = new ArrayList<>();

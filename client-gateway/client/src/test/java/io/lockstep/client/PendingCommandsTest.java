@@ -13,7 +13,7 @@ import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The table of slots against plain lists, over many random steps. */
+/** Compares the slot table with plain lists over many random steps. */
 class PendingCommandsTest
 {
     private static final int CAPACITY = 50;

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A program that runs beside the test; its output goes to a file.
- */
+/** A child process whose output goes to a file. */
 final class Program implements AutoCloseable
 {
     private static final long DEADLINE_S = 300;

@@ -31,8 +31,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Programs that were written against a released client go on working: they compile and link with the packaged one, and
- * the released one talks to today's node.
+ * Programs written against a released client keep working: they compile and link with the packaged client, and the
+ * released client works with the current node.
  */
 @Timeout(300)
 class ReleasedClientIT

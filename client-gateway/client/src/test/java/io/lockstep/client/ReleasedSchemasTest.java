@@ -24,8 +24,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Messages as released programs write and read them: each stays, with each of its fields in the same place. New
- * messages, fields at the end and enum codes may come.
+ * Wire compatibility with released programs: every message keeps each field at its offset. New messages, trailing
+ * fields and enum codes are allowed.
  */
 class ReleasedSchemasTest
 {

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * What the XML of an SBE schema lays down: where each value of each message stands, and what the codes of enums mean.
- */
+/** The wire layout that an SBE schema defines: the offset of each field, and the enum codes. */
 final class SchemaLayout
 {
     /** Bytes before the first entry of a group: the length of an entry, and how many there are. */

@@ -4,7 +4,7 @@ import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 
-/** Hears everything, does nothing. */
+/** A listener that ignores every callback. */
 final class SilentListener implements ExchangeListener
 {
     /** {@inheritDoc} */

@@ -30,8 +30,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A cluster of three nodes in this JVM whose service does nothing but remember and answer: each command by a
- * CommandResult, a repeated one as a duplicate.
+ * A three-node cluster in this JVM with a stub service: it responds to each command with a CommandResult, and marks a
+ * repeated one as a duplicate.
  */
 final class ToyCluster implements AutoCloseable
 {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Tells what a client sends, for tests outside of its package. */
+/** Records the commands that a client sends. Public for tests in other packages. */
 public final class RecordedClient implements ClusterTransport
 {
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");

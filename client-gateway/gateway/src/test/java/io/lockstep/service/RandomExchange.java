@@ -9,7 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.List;
 
 /**
- * What a node records of random commands, with ids and amounts up to their bounds. For tests outside of its package.
+ * The events and snapshot that a node records for random commands, with ids and amounts up to their bounds. Public for
+ * tests in other packages.
  */
 public final class RandomExchange
 {

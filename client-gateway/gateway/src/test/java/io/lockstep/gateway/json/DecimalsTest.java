@@ -36,7 +36,7 @@ class DecimalsTest
     @CsvSource({
         "0.001, 2", "1.23, 1", "0.0000001, 6", "1.5, 0", "99999999999999999999.5, 0"
     })
-    void shouldRefuseMoreDecimalsThanTheScaleHolds(final String text, final int scale)
+    void shouldRejectMoreDecimalsThanTheScaleHolds(final String text, final int scale)
     {
         assertEquals(Decimals.TOO_PRECISE, Decimals.parse(text, scale));
     }
@@ -45,7 +45,7 @@ class DecimalsTest
     @CsvSource({
         "9223372036854775808, 0", "92233720368.54775808, 8", "99999999999999999999, 0", "10, 18"
     })
-    void shouldRefuseWhatDoesNotFit(final String text, final int scale)
+    void shouldRejectWhatDoesNotFit(final String text, final int scale)
     {
         assertEquals(Decimals.TOO_LARGE, Decimals.parse(text, scale));
     }
@@ -55,7 +55,7 @@ class DecimalsTest
         "''", "'.'", "'1.'", "'.5'", "'-1'", "'+1'", "'1e5'", "'1E-7'", "'0x10'", "'1,5'", "' 1'", "'1 '", "'1.2.3'",
         "'NaN'", "'Infinity'", "'123456789012345678901'", "'1.123456789012345678901'", "'\u0661'", "'1\u0660'"
     })
-    void shouldRefuseWhatIsNoDecimal(final String text)
+    void shouldRejectWhatIsNoDecimal(final String text)
     {
         assertEquals(Decimals.MALFORMED, Decimals.parse(text, 8));
     }

@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Decimals beside BigDecimal, and JSON bodies beside Jackson's tree model. */
+/** Differential fuzzing: decimals against BigDecimal, and JSON bodies against Jackson's tree model. */
 class JsonFuzzTest
 {
     private static final String[] NUMBER_TOKENS = {

@@ -46,7 +46,7 @@ class JsonTest
         "", " ", "[]", "1", "\"x\"", "{", "{\"a\"}", "{\"a\":}", "{\"a\":1", "{\"a\":1}}", "{\"a\":1} x", "{\"a\":{}}",
         "{\"a\":[[1]]}", "{\"a\":[null]}", "{\"a\":NaN}", "{\"a\":01}", "{'a':1}", "{\"a\":1,}", "{\"a\":[1}", "\u0000"
     })
-    void shouldRefuseWhatIsNotOneFlatObject(final String text)
+    void shouldRejectWhatIsNotOneFlatObject(final String text)
     {
         assertThrows(IOException.class, () -> read(text));
     }
@@ -67,14 +67,14 @@ class JsonTest
     @ValueSource(strings = {
         "", "{}", "1", "[", "[,]", "[{}", "[{]", "[{}] []", "[{\"a\":{}}]", "[null]", "[[]]", "[{},1]"
     })
-    void shouldRefuseWhatIsNoListOfFlatObjects(final String text)
+    void shouldRejectWhatIsNoListOfFlatObjects(final String text)
     {
         assertThrows(IOException.class, () -> JsonFields.readObjects(text));
         assertThrows(IOException.class, () -> JsonFields.readScalars(text));
     }
 
     @Test
-    void shouldRefuseNumbersAndNestingBeyondReason()
+    void shouldRejectNumbersAndNestingBeyondReason()
     {
         assertThrows(IOException.class, () -> read("{\"a\":" + "9".repeat(65) + "}"));
         assertThrows(IOException.class, () -> read("{\"a\":" + "[".repeat(10_000)));

@@ -12,8 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The model must show the depth of a naive book, which it makes out of the events alone. The seed is printed when it
- * fails and set by {@code -Ddepth.seed}.
+ * The model's depth, built from events alone, must equal that of a naive book. {@code -Dlockstep.seed} sets the seed.
  */
 @Timeout(60)
 class DepthPropertyTest

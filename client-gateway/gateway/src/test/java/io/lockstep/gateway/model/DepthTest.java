@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What everybody may see of the books, and what the newer events do to orders, accounts and instruments. */
+/** Public depth, and the effect of the later event types on orders, accounts and instruments. */
 class DepthTest
 {
     private static final long ALICE = 1001;

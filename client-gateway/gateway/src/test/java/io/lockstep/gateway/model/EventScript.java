@@ -42,7 +42,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Writes events as the cluster would, one after the other, and hands each to a consumer. For tests. */
+/** Encodes events as the cluster would, and passes each to a consumer. */
 public final class EventScript
 {
     public static final int BTC = 1;

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The sizing table and the alert rest on the estimate, so it is compared with the heap that objects really take. The
- * output has the measured bytes.
+ * Compares the estimate with measured heap usage, since the sizing table and the alert depend on it. Prints the
+ * measured bytes.
  */
 @Timeout(120)
 class HeapEstimateTest

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Equal models write the same bytes, whatever they learnt first. */
+/** Equal models serialize to the same bytes, regardless of the order of their events. */
 class ModelImageTest
 {
     @Test

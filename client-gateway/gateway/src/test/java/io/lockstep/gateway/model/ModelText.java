@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All that a model has, to compare it with another. */
+/** Renders a model's whole state as text, for comparing two models. */
 public final class ModelText
 {
     private ModelText()

@@ -23,8 +23,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * A model that was written while events came in, and read on, must equal one that has read all events.
- * {@code -Dmodel.seed} and {@code -Dmodel.seeds}.
+ * A model that was saved while events arrived, then loaded and caught up, must equal one that replayed all events.
+ * {@code -Dlockstep.seed} sets the first seed, {@code -Dmodel.seeds} their number.
  */
 @Timeout(300)
 @ExtendWith(SeedNaming.class)
@@ -169,7 +169,7 @@ public class ModelWriterTest
     }
 
     @Test
-    void shouldRefuseWhatIsNotWhole()
+    void shouldRejectWhatIsNotWhole()
     {
         final ModelWriter writer = new ModelWriter(new ReadModel());
         final ModelImage first = ModelImage.empty();

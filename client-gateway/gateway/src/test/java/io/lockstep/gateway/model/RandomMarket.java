@@ -14,8 +14,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A market that is traded in at random. A naive book queues the shown parts of orders one by one, by the rules, and
- * writes the events of what happens.
+ * Random trading on a naive reference book, which queues displayed quantities by the matching rules and emits the
+ * resulting events.
  */
 public final class RandomMarket
 {

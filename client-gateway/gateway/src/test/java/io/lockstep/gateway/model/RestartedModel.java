@@ -2,7 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.sbe.common.AccountStatus;
 
-/** Lets a model forget what a start from a snapshot does not bring: all that has ended. */
+/** Makes a model drop the history that a node snapshot lacks, such as closed orders. */
 public final class RestartedModel
 {
     private static final long REVENUE_ACCOUNT_ID = 1;

@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What a model must still know after it was written and read, in cases that random events seldom have. */
+/** Saves and loads a model in edge cases that random events seldom reach. */
 class RestoredModelTest
 {
     private static final long ALICE = 1001;

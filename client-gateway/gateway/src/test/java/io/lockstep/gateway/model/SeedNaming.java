@@ -3,7 +3,7 @@ package io.lockstep.gateway.model;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
-/** Begins the message of every failure with the name of the test, which has the seed. Surefire leaves that name out. */
+/** Prefixes each failure message with the test's display name, which has the seed and which Surefire omits. */
 final class SeedNaming implements TestExecutionExceptionHandler
 {
     @Override

@@ -15,8 +15,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * A model that begins with a snapshot must have the accounts, balances, open orders, books and fees of one that has
- * read all events. {@code -Dmodel.seed} and {@code -Dmodel.seeds}.
+ * A model built from a node snapshot must have the same accounts, balances, open orders, books and fees as one that
+ * replayed all events. {@code -Dlockstep.seed} sets the first seed, {@code -Dmodel.seeds} their number.
  */
 @Timeout(300)
 @ExtendWith(SeedNaming.class)

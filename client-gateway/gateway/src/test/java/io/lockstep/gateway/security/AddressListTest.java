@@ -39,7 +39,7 @@ class AddressListTest
 
     @ParameterizedTest
     @ValueSource(strings = {"", "localhost", "10.0.0.0/33", "10.0.0.0/-1", "1.2.3.4/", "1.2.3", "::1/129", "1.2.3.4/x"})
-    void shouldRefuseWhatIsNoNetwork(final String text)
+    void shouldRejectWhatIsNoNetwork(final String text)
     {
         assertNull(AddressList.of(List.of("192.0.2.7", text)));
     }

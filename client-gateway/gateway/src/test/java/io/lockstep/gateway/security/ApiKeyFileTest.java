@@ -133,7 +133,7 @@ class ApiKeyFileTest
     }
 
     @Test
-    void shouldRefuseAFileThatOthersMayRead() throws IOException
+    void shouldRejectAFileThatOthersMayRead() throws IOException
     {
         final Path file = write("key.a.secret=s\nkey.a.account=1\nkey.a.permissions=READ\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));

@@ -32,7 +32,7 @@ class SignatureTest
     }
 
     @Test
-    void shouldSignAsTheDialectDoes()
+    void shouldSignAsBinanceDoes()
     {
         assertEquals(SIGNATURE, HexFormat.of().formatHex(key.sign(payloadOf(PAYLOAD, new byte[0], true))));
     }
@@ -104,7 +104,7 @@ class SignatureTest
     }
 
     @Test
-    void shouldRefuseEveryChangedByte()
+    void shouldRejectEveryChangedByte()
     {
         for (int i = 0; i < PAYLOAD.length(); i++)
         {

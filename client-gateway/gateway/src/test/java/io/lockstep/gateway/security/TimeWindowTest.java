@@ -47,7 +47,7 @@ class TimeWindowTest
         "1700000000000, -1, -1100",
         "1700000000000, x, -1100"
     })
-    void shouldRefuseOutsideOfTheWindow(final String timestamp, final String recvWindow, final int code)
+    void shouldRejectOutsideOfTheWindow(final String timestamp, final String recvWindow, final int code)
     {
         assertEquals(code, assertThrows(
             ApiException.class, () -> TimeWindow.check(timestamp, recvWindow, NOW_US)).code());

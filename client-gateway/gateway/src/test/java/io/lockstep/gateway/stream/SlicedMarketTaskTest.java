@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A subscription to many markets gets all of them, and no duty cycle writes more than a slice. */
+/** A subscription to many markets receives all of them, and no duty cycle encodes more than one slice. */
 class SlicedMarketTaskTest implements Subscription.Reader
 {
     private static final int MARKETS = 1_000;

@@ -38,7 +38,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The messages of account and trade streams, without sockets. {@code -Dmodel.seed} and {@code -Dmodel.seeds}. */
+/**
+ * The messages of account and trade streams, without sockets. {@code -Dlockstep.seed} sets the first seed, {@code
+ * -Dmodel.seeds} their number.
+ */
 class StreamPublisherTest
 {
     private static final long ALICE = 1001;

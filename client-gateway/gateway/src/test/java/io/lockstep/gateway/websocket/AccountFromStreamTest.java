@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A client that loses its connection again and again, while everything happens at random, still knows all of its
- * account. The seed is printed when it fails and set by {@code -Daccount.seed}.
+ * A client that keeps losing its connection during random trading can still reconstruct its account. {@code
+ * -Dlockstep.seed} sets the seed.
  */
 class AccountFromStreamTest
 {

@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the owner of an account hears of it, whichever way it was asked for. */
+/** The messages of the user data stream, for each way of subscribing to it. */
 class AccountStreamTest
 {
     private static final String STREAM = "/api/v3/userDataStream";

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A client of the WebSocket API that signs as its documents say. Values are JSON, so strings have quotes. */
+/** A WebSocket API client that signs as documented. Values are JSON, so strings include their quotes. */
 final class ApiClient implements AutoCloseable
 {
     private final SocketClient socket;

@@ -22,7 +22,7 @@ import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Requests over WebSocket get the answers of HTTP, with the id that they came with. */
+/** WebSocket API requests get the same responses as over HTTP, with their request id. */
 class ApiConnectionTest
 {
     private static final Map<String, String> ORDER = Map.of(
@@ -95,7 +95,7 @@ class ApiConnectionTest
 
     /** Numbers are signed as they are written, and mean what they are. */
     @Test
-    void shouldPlaceAnOrderAndSayWhyItWasRefused()
+    void shouldPlaceAnOrderAndSayWhyItWasRejected()
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.REJECTED, RejectCode.INSUFFICIENT_BALANCE, null, 7, 0, null, List.of(), OrderState.NONE,
@@ -110,7 +110,7 @@ class ApiConnectionTest
     }
 
     @Test
-    void shouldRefuseWhatIsNotSignedRight()
+    void shouldRejectWhatIsNotSignedRight()
     {
         assertTrue(client.ask("account.status", Map.of("timestamp", "1")).contains("\"status\":400," +
             "\"error\":{\"code\":-1102"));

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Every method gives what its route gives, right or refused, and sends the same to the exchange. */
+/** Each WebSocket API method gives the same response or rejection as its HTTP route, and sends the same command. */
 class ApiMethodTest
 {
     private static final ObjectMapper MAPPER = new ObjectMapper();

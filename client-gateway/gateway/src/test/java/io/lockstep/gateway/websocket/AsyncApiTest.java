@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The document that the gateway serves describes what the gateway says, field by field. */
+/** The served AsyncAPI document matches the gateway's messages, field by field. */
 class AsyncApiTest
 {
     private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -15,8 +15,8 @@ import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Clients on real sockets follow a market in which everything happens at random, and must always have the book that
- * HTTP shows. The seed is printed when it fails and set by {@code -Dbook.seed}.
+ * Clients on real sockets follow a randomly traded market, and their local book must match the HTTP depth. {@code
+ * -Dlockstep.seed} sets the seed.
  */
 class BookFromStreamTest
 {

@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Readers that are slow, gone or old, by a clock that the test turns. */
+/** Slow consumers, dead peers and the maximum connection age, on a clock that the test advances. */
 class ConnectionLifeTest
 {
     private final StreamHub hub = new StreamHub();

@@ -18,7 +18,7 @@ import static io.lockstep.gateway.http.HttpFixture.BOB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What those hear who read a market. */
+/** The messages of the market data streams. */
 class MarketStreamsTest
 {
     private static final String SUBSCRIBED = "{\"result\":null,\"id\":1}";

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
-/** Two people who send orders of all kinds over HTTP, and change or cancel some of them. One thread. */
+/** Sends random orders of all types for two accounts over HTTP, and amends or cancels some. Not thread-safe. */
 final class RandomTrader
 {
     private static final ObjectMapper MAPPER = new ObjectMapper();

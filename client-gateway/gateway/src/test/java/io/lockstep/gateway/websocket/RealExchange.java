@@ -28,8 +28,8 @@ import java.time.Duration;
 import java.util.Properties;
 
 /**
- * Three nodes, and two gateways: people trade through one and listen to the other. One market, BTCUSDT, and two
- * accounts with more money than they can lose. One thread.
+ * Three nodes and two gateways: clients trade through one gateway and subscribe on the other. It has one market,
+ * BTCUSDT, and two amply funded accounts. Not thread-safe.
  */
 final class RealExchange implements AutoCloseable
 {

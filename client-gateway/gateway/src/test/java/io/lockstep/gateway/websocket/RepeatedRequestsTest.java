@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Copies, retries and reused ids on three real nodes. Each copy goes to another gateway than the first. */
+/** Duplicates, retries and reused ids on three real nodes. Each duplicate goes to a different gateway. */
 @Tag("system")
 class RepeatedRequestsTest
 {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-/** A client on a real socket that keeps what it hears until the test asks for it. */
+/** A WebSocket client on a real socket, which queues received messages for the test. */
 final class SocketClient implements WebSocket.Listener, AutoCloseable
 {
     private static final long PATIENCE_SECONDS = 10;

@@ -21,7 +21,7 @@ import static io.lockstep.gateway.http.HttpFixture.BOB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** An account's events come once, and for exactly as long as the subscription's logon or key lasts. */
+/** An account's events are delivered once, and exactly as long as the subscription's logon or key is valid. */
 class StreamEndTest
 {
     private static final String LISTEN_KEYS = "/api/v3/userDataStream";

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a client knows of its account in one market: it hears events, and after a lost connection asks for what it has
- * missed with the requests that the documentation names.
+ * A client's local view of its account in one market. It applies stream events, and after a disconnect recovers the gap
+ * with the documented requests.
  */
 final class StreamedAccount
 {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A book that a client keeps as the dialect tells it to: a snapshot over HTTP, and every update after it. */
+/** A client's local order book, kept as the Binance API prescribes: an HTTP snapshot plus every later depth update. */
 final class StreamedBook
 {
     private static final Pattern SNAPSHOT = Pattern.compile(

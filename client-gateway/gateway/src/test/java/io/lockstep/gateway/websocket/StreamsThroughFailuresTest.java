@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.Random;
 
 /**
- * A client follows book and account while people trade at random, two leaders are killed and the gateway is started
- * again. {@code -Dstreams.commands} sets how much is traded, {@code -Dstreams.seed} repeats a run.
+ * A client follows book and account during random trading, two leader kills and a gateway restart. {@code
+ * -Dstreams.commands} sets the number of commands, {@code -Dlockstep.seed} the seed.
  */
 @Tag("system")
 @Timeout(1_800)
@@ -30,7 +30,7 @@ class StreamsThroughFailuresTest
     private Path directory;
     private RealExchange exchange;
     private RandomTrader trader;
-    private Follower follower;
+    private ReconnectingSubscriber follower;
     private int killed;
 
     @BeforeEach
@@ -38,7 +38,7 @@ class StreamsThroughFailuresTest
     {
         exchange = new RealExchange(directory);
         trader = new RandomTrader(exchange, new Random(SEED));
-        follower = new Follower(exchange);
+        follower = new ReconnectingSubscriber(exchange);
     }
 
     @AfterEach

@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** How clients say what they want to read, and what they are told when that cannot be. */
+/** The subscription control messages and their errors. */
 class SubscriptionTest
 {
     private static final int MAX_STREAMS = 3;
@@ -157,7 +157,7 @@ class SubscriptionTest
     }
 
     @Test
-    void shouldRefuseUnknownStreamsInThePathAndClientsWithoutAnUpgrade()
+    void shouldRejectUnknownStreamsInThePathAndClientsWithoutAnUpgrade()
     {
         assertThrows(CompletionException.class, () -> new SocketClient(http.port(), "/ws/xyz@trade"));
         final HttpResponse<String> plain = http.get("/ws/btcusdt@trade");

@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Handshakes and messages count towards the limits of an address, like requests over HTTP. */
+/** Handshakes and messages count towards an address's weight limit, like HTTP requests. */
 class UsedWeightTest
 {
     private static final int WEIGHT = 13;
@@ -53,7 +53,7 @@ class UsedWeightTest
     }
 
     @Test
-    void shouldTellTheWeightAndRefuseBeyondIt()
+    void shouldTellTheWeightAndRejectBeyondIt()
     {
         http.get("/api/v3/ping");
         try (ApiClient client = new ApiClient(http, ""))

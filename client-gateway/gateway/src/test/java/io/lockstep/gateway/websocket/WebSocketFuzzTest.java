@@ -37,7 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Messages, stream names, handshakes and frames. The last three go through the gateway's real pipeline. */
+/** Fuzzes messages, stream names, handshakes and frames. The last three go through the gateway's real pipeline. */
 class WebSocketFuzzTest
 {
     private static final String[] MESSAGES = {

@@ -13,7 +13,7 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Bytes into the gateway's real pipeline, and the bytes that come out, without a socket. */
+/** Feeds raw bytes into the gateway's real pipeline and collects its output, without a socket. */
 final class WireClient implements AutoCloseable
 {
     static final int FINAL = 0x80;

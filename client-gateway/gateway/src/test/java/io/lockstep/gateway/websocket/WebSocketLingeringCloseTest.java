@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Clients that still send megabytes when they are sent away. They hear why, and their socket is not reset. */
+/** A client that is still sending megabytes when it is disconnected receives the reason, and no TCP reset. */
 @Timeout(60)
-class LastWordsTest
+class WebSocketLingeringCloseTest
 {
     private static final int SOCKET_TIMEOUT_MS = 10_000;
     private static final int FLOOD_BYTES = 1 << 23;

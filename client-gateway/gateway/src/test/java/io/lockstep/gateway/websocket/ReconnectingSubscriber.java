@@ -1,10 +1,10 @@
 package io.lockstep.gateway.websocket;
 
 /**
- * Keeps a book and an account as the documentation says. When the connection ends it connects again, takes a new
- * snapshot of the book, and asks what became of the account. One thread.
+ * Keeps a local book and account as documented. After a disconnect it reconnects, takes a new depth snapshot, and
+ * queries the account. Not thread-safe.
  */
-final class Follower implements AutoCloseable
+final class ReconnectingSubscriber implements AutoCloseable
 {
     private final RealExchange exchange;
     private final StreamedAccount account;
@@ -16,7 +16,7 @@ final class Follower implements AutoCloseable
     private int reports;
     private int deposits;
 
-    Follower(final RealExchange exchange)
+    ReconnectingSubscriber(final RealExchange exchange)
     {
         this.exchange = exchange;
         this.account = new StreamedAccount(exchange::ask);
