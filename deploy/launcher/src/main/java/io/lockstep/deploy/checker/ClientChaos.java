@@ -24,9 +24,6 @@ import java.util.stream.Collectors;
  */
 public final class ClientChaos
 {
-    /** Each seed creates its own markets, and an exchange holds at most 4,096 instruments. */
-    public static final int MAX_SEEDS = 100;
-
     private static final int REQUESTS = 50_000;
     private static final int SHORT_REQUESTS = 8_000;
     /** Even the shortest pause is long enough for the client library to resend a command. */

@@ -8,8 +8,6 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
-import io.lockstep.deploy.instance.PortLayout;
-import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortOnInterrupt;
@@ -118,8 +116,7 @@ public final class DemoCommand implements Callable<Integer>
 
     private void demonstrate(final Checks checks, final Instance instance, final LocalExchange exchange)
     {
-        final InstanceSettings settings =
-            InstanceSettings.create(ports.given() ? ports.layout(PortLayout.defaults()) : Ports.pickFree(), profile);
+        final InstanceSettings settings = InstanceSettings.create(ports.givenOrFree(), profile);
         new Demo(checks, instance, exchange).run(settings);
         if (!keep && instance.exists())
         {

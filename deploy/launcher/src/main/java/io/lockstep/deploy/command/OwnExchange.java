@@ -23,13 +23,13 @@ import picocli.CommandLine.ParameterException;
 /**
  * An exchange that lives for one command. It is deleted on success, and kept for diagnosis on failure. Not thread-safe.
  */
-final class OwnExchange
+public final class OwnExchange
 {
     private final SourceTree sources;
     private final Instance instance;
 
     /** @param instance must not exist yet. Any other files in its directory are deleted. */
-    OwnExchange(final SourceTree sources, final Instance instance)
+    public OwnExchange(final SourceTree sources, final Instance instance)
     {
         if (instance.exists())
         {
@@ -41,7 +41,7 @@ final class OwnExchange
     }
 
     /** Rejects a {@code --dir} that is not empty, because the directory is deleted recursively at the end. */
-    static void requireEmpty(final CommandSpec spec, final Path dir)
+    public static void requireEmpty(final CommandSpec spec, final Path dir)
     {
         final String[] files = dir.toFile().list();
         if (null != files && files.length > 0)
@@ -52,7 +52,7 @@ final class OwnExchange
     }
 
     /** The file that receives progress messages on the start and stop of processes. */
-    Path log()
+    public Path log()
     {
         return instance.log("exchange");
     }
@@ -64,7 +64,7 @@ final class OwnExchange
      * @param action starts the processes that it needs, and returns true on success.
      * @return the action's result.
      */
-    boolean use(final InstanceSettings settings, final Predicate<LocalExchange> action)
+    public boolean use(final InstanceSettings settings, final Predicate<LocalExchange> action)
     {
         return InstanceLock.whileHeld(instance, () ->
         {

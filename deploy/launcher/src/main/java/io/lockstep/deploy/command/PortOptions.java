@@ -6,7 +6,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
 /** Picocli mixin for the options that choose listening ports, all on 127.0.0.1. */
-final class PortOptions
+public final class PortOptions
 {
     static final class Choice
     {
@@ -67,6 +67,12 @@ final class PortOptions
             or(cqlStorage, base.cqlStorage()),
             base.nodes());
         return null == nodes ? layout : layout.withNodesFrom(nodes);
+    }
+
+    /** The ports that the options name, or free ones if they name none. */
+    public PortLayout givenOrFree()
+    {
+        return given() ? layout(PortLayout.defaults()) : Ports.pickFree();
     }
 
     private PortLayout base(final PortLayout usual)

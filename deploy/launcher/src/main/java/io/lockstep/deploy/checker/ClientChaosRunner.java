@@ -1,0 +1,45 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.command.ChaosCommand.ClientOptions;
+import io.lockstep.deploy.command.OwnExchange;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings.Profile;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.process.Progress;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.util.Objects;
+import java.util.function.IntSupplier;
+
+/** Executes {@code chaos clients} and returns its exit code. The launcher loads it by name. */
+public final class ClientChaosRunner implements IntSupplier
+{
+    private final CommandSpec spec;
+    private final ClientOptions options;
+
+    public ClientChaosRunner(final CommandSpec spec, final ClientOptions options)
+    {
+        this.spec = spec;
+        this.options = options;
+    }
+
+    @Override
+    public int getAsInt()
+    {
+        final SourceTree sources = SourceTree.find();
+        final Instance instance = new Instance(
+            Objects.requireNonNullElse(options.dir(), sources.defaultInstanceDir().resolveSibling("chaos-clients")));
+        final OwnExchange own = new OwnExchange(sources, instance);
+        if (null != options.dir())
+        {
+            OwnExchange.requireEmpty(spec, options.dir());
+        }
+        final long seed = Objects.requireNonNullElse(
+            options.seed(), options.isShort() ? 1 : System.nanoTime() & Integer.MAX_VALUE);
+        final Progress progress = new Progress(System.out);
+        progress.say("starting a temporary exchange; log: " + own.log());
+        return own.use(InstanceSettings.create(options.ports().givenOrFree(), Profile.FAST), (exchange) ->
+            new ClientChaos(instance, exchange, progress, options.isShort()).run(seed, options.seeds())) ? 0 : 1;
+    }
+}

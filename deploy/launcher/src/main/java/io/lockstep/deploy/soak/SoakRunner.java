@@ -1,0 +1,101 @@
+package io.lockstep.deploy.soak;
+
+import io.lockstep.deploy.command.OwnExchange;
+import io.lockstep.deploy.command.SoakCommand.SoakOptions;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.parts.ExchangeParts;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.ToolCommand;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
+import io.lockstep.deploy.process.Progress;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+
+/** Executes {@code soak} and returns its exit code. The launcher loads it by name. */
+public final class SoakRunner implements IntSupplier
+{
+    /** Short snapshot interval and retention, so that a one-hour run exercises purging. */
+    private static final String NODE_SETTINGS = """
+        snapshot.interval.minutes=10
+        events.keep.minutes=20
+        """;
+
+    private final CommandSpec spec;
+    private final SoakOptions options;
+
+    public SoakRunner(final CommandSpec spec, final SoakOptions options)
+    {
+        this.spec = spec;
+        this.options = options;
+    }
+
+    @Override
+    public int getAsInt()
+    {
+        final SourceTree sources = SourceTree.find();
+        final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("soak"));
+        final Path folder =
+            Objects.requireNonNullElse(options.report(), sources.defaultInstanceDir().resolveSibling("soak-report"));
+        final Path metrics = folder.resolve("metrics");
+        if (Files.exists(metrics) && !Files.exists(metrics.resolve("wal")))
+        {
+            throw new ParameterException(spec.commandLine(),
+                "--report: " + metrics + " is not from a soak run and would be deleted; choose another directory");
+        }
+        Prometheus.require();
+        final OwnExchange own = new OwnExchange(sources, instance);
+        final Progress progress = new Progress(System.out);
+        DirectoryTree.delete(metrics);
+        progress.say("starting a temporary exchange; log: " + own.log());
+        return own.use(InstanceSettings.create(Ports.pickFree(), options.profile()).withMarket(1), (exchange) ->
+        {
+            write(instance.ownSettings(Instance.NODE), NODE_SETTINGS);
+            write(folder.resolve("load.log"), "");
+            exchange.up(new TreeSet<>(instance.processNames()));
+            return Prometheus.during(instance.config("prometheus.yml"), metrics, folder.resolve("prometheus.log"),
+                (prometheus) -> tradeAndReport(sources, instance, progress, prometheus, folder));
+        }) ? 0 : 1;
+    }
+
+    private boolean tradeAndReport(
+        final SourceTree sources, final Instance instance, final Progress progress, final URI prometheus,
+        final Path folder)
+    {
+        progress.say("trading; metrics: " + prometheus);
+        final int failed = new Load(
+            new ExchangeParts(sources, instance), progress, folder.resolve("load.log"), options.rate())
+            .run(TimeUnit.MINUTES.toSeconds(options.minutes()), !options.isSteady());
+        progress.say("phases with an unanswered order: " + failed);
+        final int code = Foreground.run("report", new ProcessBuilder(
+            ToolCommand.soakReport(sources, prometheus, options.minutes(), options.isSteady(), folder)).inheritIO(),
+            Await.PATIENCE_MS);
+        return 0 == failed && 0 == code;
+    }
+
+    private static void write(final Path file, final String text)
+    {
+        try
+        {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text);
+        }
+        catch (final IOException ex)
+        {
+            throw new CommandFailure("cannot write " + file + ": " + ex.getMessage(), ex);
+        }
+    }
+}
