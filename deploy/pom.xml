@@ -9,7 +9,7 @@
   <name>Lockstep :: Deploy</name>
   <modules>
     <module>launcher</module>
-    <module>helm</module>
+    <module>system-tests</module>
     <!-- Last: it packs what the others built. -->
     <module>package</module>
   </modules>

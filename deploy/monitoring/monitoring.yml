@@ -1,5 +1,5 @@
 # The one source of alerts.yml, the dashboards and docs/reference/alerts.md. After a change run
-#   mvn -pl deploy/launcher -am test -Dtest=MonitoringTest -Dsurefire.failIfNoSpecifiedTests=false -Dmanual.tables=write
+#   mvn -pl deploy/system-tests -am test -Dtest=MonitoringTest -Dsurefire.failIfNoSpecifiedTests=false -Dmanual.tables=write
 alerts:
 
 - name: LockstepNodeDown

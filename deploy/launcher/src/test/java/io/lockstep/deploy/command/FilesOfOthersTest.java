@@ -16,11 +16,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Whoever names a folder that is in use must not lose what is in it. */
+/** A command must not delete unrelated files in a directory that the user names. */
 class FilesOfOthersTest
 {
     @TempDir
@@ -39,12 +37,11 @@ class FilesOfOthersTest
             .execute(arguments);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"demo --dir", "chaos settlement --dir", "chaos cluster --dir", "soak --report"})
-    void shouldRefuseAFolderThatWouldBeDeleted(final String command)
+    @Test
+    void shouldRejectADirectoryThatTheDemoWouldDelete()
     {
         final StringWriter said = new StringWriter();
-        assertEquals(CommandLine.ExitCode.USAGE, run(said, (command + " " + dir).split(" ")), said.toString());
+        assertEquals(CommandLine.ExitCode.USAGE, run(said, "demo", "--dir", dir.toString()), said.toString());
         assertTrue(said.toString().contains("would be deleted"), said.toString());
         assertTrue(Files.exists(letter));
     }

@@ -66,6 +66,8 @@ class PackageCheck
         assertTrue(run(unpacked.resolve("bin/lockstep").toString(), "up", "--help").contains("Usage: lockstep up"));
         final String refusal = run(unpacked.resolve("bin/lockstep").toString(), "bench", "core");
         assertTrue(refusal.contains("exchange-core is not in"), refusal);
+        final String faults = run(unpacked.resolve("bin/lockstep").toString(), "chaos", "cluster", "--only", "none=1");
+        assertTrue(faults.contains("leader-killed"), "only deploy/system-tests knows the faults: " + faults);
         assertTrue(run(unpacked.resolve("bin/run").toString(), "node", "--help").contains("cluster.members"));
         assertTrue(run(unpacked.resolve("bin/run").toString(), "verify", "--help").contains("--metrics-file"));
     }

@@ -4,17 +4,24 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.lockstep</groupId><artifactId>deploy</artifactId><version>0.1.0-SNAPSHOT</version></parent>
-  <artifactId>helm</artifactId>
-  <name>Lockstep :: Deploy :: Helm chart</name>
-  <description>No code: the tests render the chart, and read its settings as the processes do</description>
+  <artifactId>system-tests</artifactId>
+  <name>Lockstep :: Deploy :: System tests</name>
+  <description>Chaos and soak runs, which the launcher loads by class name; tests of the alert rules and the Helm chart</description>
   <dependencies>
-    <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
+    <!-- First, so that tests use the launcher's logback.xml. -->
+    <dependency><groupId>io.lockstep</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>launcher</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
+    <!-- The Helm tests render the chart, and parse its settings with the processes' own classes. -->
+    <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>settlement-bridge</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+    </plugins>
+  </build>
 </project>
