@@ -39,18 +39,18 @@ import picocli.CommandLine.Spec;
     name = "lockstep",
     mixinStandardHelpOptions = true,
     version = "lockstep 0.1.0",
-    description = "Runs a whole exchange on this machine: three cluster nodes, gateway, settlement bridge, and a " +
-        "real Kafka and a real Cassandra behind them.",
+    description = "Runs a complete exchange on this machine: three Aeron Cluster nodes, a gateway, a settlement " +
+        "bridge, Kafka and Cassandra.",
     footer = {
         "",
         "First steps:",
-        "  deploy/lockstep up       start everything and wait until it is ready",
-        "  deploy/lockstep up --market   the same with markets that trade, and accounts with money for your bot",
-        "  deploy/lockstep status   see every process, and how far each store has come",
-        "  deploy/lockstep demo     see it trade, lose its leader and come back, every line checked",
-        "  deploy/lockstep down     stop everything; the data stays until down --purge",
+        "  deploy/lockstep up           start all processes and wait until ready",
+        "  deploy/lockstep up --market  add simulated markets and funded accounts",
+        "  deploy/lockstep status       show each process and each store's lag",
+        "  deploy/lockstep demo         run a checked tour: trading, failover, restart",
+        "  deploy/lockstep down         stop all processes; --purge also deletes data",
         "",
-        "Exit codes: 0 done, 1 failed, 2 wrong usage. Each command has its own --help."},
+        "Exit codes: 0 success, 1 failure, 2 usage error. Each command has its own --help."},
     subcommands = {
         UpCommand.class, StatusCommand.class, DemoCommand.class, DownCommand.class, CqlCommand.class,
         TopicCommand.class, VerifyCommand.class, CheckStoresCommand.class,
@@ -94,6 +94,6 @@ public final class Lockstep implements Runnable
     @Override
     public void run()
     {
-        throw new ParameterException(spec.commandLine(), "which command?");
+        throw new ParameterException(spec.commandLine(), "missing command");
     }
 }

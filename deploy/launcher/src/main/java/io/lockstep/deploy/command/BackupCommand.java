@@ -22,12 +22,13 @@ import picocli.CommandLine.Spec;
     name = "backup",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Copy the data of the running nodes into a new folder. Trading goes on. Keys are not in it.",
+    description = "Copy the running nodes' data into a new directory, without interrupting trading. Keys are not " +
+        "included.",
     footer = {
         "",
-        "To restore, stop the exchange and put a copy of the folder in the place of each node's data.",
+        "To restore, stop the exchange and replace each node's data directory with a copy of the backup.",
         "",
-        "Exit codes: 0 the backup is whole, 1 it is not, 2 wrong usage."})
+        "Exit codes: 0 the backup is complete, 1 it is not, 2 usage error."})
 public final class BackupCommand implements Callable<Integer>
 {
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
@@ -36,14 +37,14 @@ public final class BackupCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Option(names = "--keep", paramLabel = "N",
-        description = "Make the backup in a new folder in FOLDER, named after the time, and keep the newest N there.")
+        description = "Write the backup to a timestamped subdirectory of FOLDER, and keep only the newest N.")
     private Integer kept;
 
     @Option(names = "--metrics-file", paramLabel = "FILE",
-        description = "With --keep: write age and size as metrics, in the text format of Prometheus.")
+        description = "With --keep: write the backup's time and size in the Prometheus text format.")
     private Path metricsFile;
 
-    @Parameters(paramLabel = "FOLDER", description = "Made by this command, or empty.")
+    @Parameters(paramLabel = "FOLDER", description = "Target directory; must be new or empty.")
     private Path folder;
 
     @Spec
@@ -68,7 +69,7 @@ public final class BackupCommand implements Callable<Integer>
         {
             if (null != metricsFile)
             {
-                throw new ParameterException(spec.commandLine(), "--metrics-file: goes with --keep only");
+                throw new ParameterException(spec.commandLine(), "--metrics-file: requires --keep");
             }
             return parts.backupCommand(folder.toAbsolutePath());
         }

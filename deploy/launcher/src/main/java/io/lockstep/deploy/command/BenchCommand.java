@@ -28,11 +28,10 @@ import java.util.function.Function;
 /** The {@code bench} command: starts the named benchmark and passes it the remaining arguments. */
 @Command(
     name = "bench",
-    description = "Measure the core beside exchange-core, three nodes beside a cluster that only echoes, the " +
-        "settlement bridge and the cost of a trade, or the gateway beside a bare server: that of the running " +
-        "exchange, else of one that is made for it. capacity fills an exchange with open orders and restarts its " +
-        "gateway. isolation measures one user's orders while another floods the gateway. idle prints the " +
-        "processor time of the running exchange. bench core --help says more, and so on.")
+    description = "Run a benchmark. core: the core against exchange-core. cluster: three nodes against an echo-only " +
+        "cluster. settlement: the bridge and the cost of a trade. gateway: the running gateway, or a temporary one, " +
+        "against a bare HTTP server. capacity: gateway restarts with many open orders. isolation: one user's latency " +
+        "while another floods the gateway. idle: CPU time of the running exchange. Each has its own --help.")
 public final class BenchCommand implements Callable<Integer>
 {
     private static final String CORE = "core";
@@ -83,7 +82,7 @@ public final class BenchCommand implements Callable<Integer>
             case CAPACITY -> execute(new CapacityBench(sources));
             case IDLE -> execute(new IdleBench(sources, instanceOption.instance()));
             default -> throw new ParameterException(spec.commandLine(),
-                "bench what? There are: " +
+                "WHAT: must be one of " +
                 String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION, IDLE));
         };
     }
@@ -140,7 +139,7 @@ public final class BenchCommand implements Callable<Integer>
         new OwnExchange(sources, instance).use(
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), (exchange) ->
             {
-                System.err.println("an exchange starts, for this alone");
+                System.err.println("starting a temporary exchange");
                 exchange.up(processes);
                 code[0] = run(command.apply(new ExchangeParts(sources, instance)));
                 return true;

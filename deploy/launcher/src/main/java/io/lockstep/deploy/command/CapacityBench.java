@@ -48,10 +48,10 @@ import java.util.stream.Stream;
     name = "bench capacity",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Start an exchange and fill it with open orders over SBE. Then trade over HTTP while the gateway " +
-        "saves its model file, after it was killed and has loaded that file, and after it has started from a node's " +
-        "snapshot. LOCKSTEP_NODE_HEAP and LOCKSTEP_GATEWAY_HEAP set the heaps.",
-    footer = {"", "Exit codes: 0 every order was answered and none is missing, 1 not so, 2 wrong usage."})
+    description = "Start a temporary exchange and fill it with open orders over SBE. Then trade over HTTP while the " +
+        "gateway saves its read model, after a restart from that file, and after a restart from a node's snapshot. " +
+        "LOCKSTEP_NODE_HEAP and LOCKSTEP_GATEWAY_HEAP set the heap sizes.",
+    footer = {"", "Exit codes: 0 no order was unanswered or lost, 1 otherwise, 2 usage error."})
 final class CapacityBench implements Callable<Integer>
 {
     private static final long FIRST_ACCOUNT_ID = 1_000;
@@ -74,14 +74,14 @@ final class CapacityBench implements Callable<Integer>
     private int orders;
 
     @Option(names = "--accounts", paramLabel = "N", defaultValue = "100000",
-        description = "Accounts that own them, each with one balance and in one market. Default: ${DEFAULT-VALUE}")
+        description = "Accounts that own the orders, each with one balance and one market. Default: ${DEFAULT-VALUE}")
     private int accounts;
 
     @Option(names = "--markets", paramLabel = "N", defaultValue = "20",
-        description = "Markets, each with up to 1,000 prices. Default: ${DEFAULT-VALUE}")
+        description = "Markets, each with up to 1,000 price levels. Default: ${DEFAULT-VALUE}")
     private int markets;
 
-    @Option(names = "--no-snapshot", description = "Leave out the nodes' snapshots and the start from one.")
+    @Option(names = "--no-snapshot", description = "Skip the nodes' snapshots and the gateway's restart from one.")
     private boolean isWithoutSnapshot;
 
     private final SourceTree sources;
@@ -124,7 +124,7 @@ final class CapacityBench implements Callable<Integer>
         say("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
             orders, accounts, markets, secondsSince(beginNs));
         require(Await.until(Await.PATIENCE_MS, () -> metric("lockstep_gateway_event_seq") >= filledEventSeq),
-            "the gateway does not catch up");
+            "timed out waiting for the gateway to catch up");
         final Map<String, Object> key = answer(http.signed(
             HttpApi.Key.read(instance.apiKeyFile("admin")), "POST", "/api/v1/admin/api-keys",
             "accountId", Long.toString(FIRST_ACCOUNT_ID), "permissions", "READ,TRADE")).json();
@@ -258,7 +258,7 @@ final class CapacityBench implements Callable<Integer>
 
     private static HttpApi.Reply answer(final HttpApi.Reply reply)
     {
-        require(200 == reply.code(), "the gateway answered " + reply);
+        require(200 == reply.code(), "unexpected gateway response: " + reply);
         return reply;
     }
 

@@ -16,9 +16,8 @@ import picocli.CommandLine.Spec;
     name = "check-stores",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Try every feature of Kafka and the database that the exchange relies on, as the bridge's user, in " +
-        "scratch topics and tables that are removed again. Exits 1 when a check fails, and 2 when a store could not " +
-        "be checked.",
+    description = "Test each Kafka and CQL feature that the bridge relies on, with the bridge's credentials, in " +
+        "temporary topics and tables. Exit code 1 if a check fails, 2 if a store could not be checked.",
     footer = {"", "Example: deploy/lockstep check-stores /etc/lockstep/bridge.properties"})
 public final class CheckStoresCommand extends SettlementTool
 {
@@ -31,7 +30,7 @@ public final class CheckStoresCommand extends SettlementTool
     private InstanceOption instanceOption;
 
     @Parameters(paramLabel = "CONFIG", arity = "0..1",
-        description = "A bridge's properties file, which names the stores. Default: that of the local instance")
+        description = "A bridge's properties file, which names the stores. Default: the local instance's")
     private Path file;
 
     @Option(names = "--only", paramLabel = "STORE", description = "Check one store: cql or kafka.")
@@ -51,7 +50,7 @@ public final class CheckStoresCommand extends SettlementTool
         }
         catch (final CommandFailure ex)
         {
-            spec.commandLine().getErr().println(ex.getMessage() + "; or name a bridge's properties file");
+            spec.commandLine().getErr().println(ex.getMessage() + "; or pass a bridge's properties file");
             return EXIT_NOT_CHECKED;
         }
         return run("io.lockstep.settlement.check.CheckStores", arguments.toArray(String[]::new));

@@ -39,7 +39,7 @@ public final class CqlCommand implements Callable<Integer>
     private String statement;
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "1000",
-        description = "Print at most so many rows. Default: ${DEFAULT-VALUE}")
+        description = "Maximum number of rows to print. Default: ${DEFAULT-VALUE}")
     private int limit;
 
     CqlCommand()
@@ -58,12 +58,12 @@ public final class CqlCommand implements Callable<Integer>
         }
         catch (final AllNodesFailedException ex)
         {
-            throw new CommandFailure("no CQL store answers on port " + port +
+            throw new CommandFailure("no CQL store responds on port " + port +
                 "; is it running? " + instance.command("status"), ex);
         }
         catch (final DriverException ex)
         {
-            throw new CommandFailure("the store refused the statement: " + ex.getMessage(), ex);
+            throw new CommandFailure("the store rejected the statement: " + ex.getMessage(), ex);
         }
     }
 

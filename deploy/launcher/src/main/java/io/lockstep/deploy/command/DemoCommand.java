@@ -26,16 +26,16 @@ import picocli.CommandLine.Spec;
     name = "demo",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Start an exchange of its own, trade, kill its leader, stop and start it, and check every balance, " +
-        "row and record on the way. Stops what it started and leaves nothing behind. Exit code 0 if all checks passed.")
+    description = "Start a temporary exchange, trade, kill the leader, restart all processes, and check every " +
+        "balance, row and record. Cleans up on success. Exit code 0 if all checks passed.")
 public final class DemoCommand implements Callable<Integer>
 {
     @Option(names = "--dir", paramLabel = "DIR",
-        description = "Folder for the instance; must be new or empty. Default: deploy/target/demo")
+        description = "Instance directory; must be new or empty. Default: deploy/target/demo")
     private Path dir;
 
     @Option(names = "--profile", paramLabel = "durable|fast", defaultValue = "durable",
-        description = "See up. Default: ${DEFAULT-VALUE}")
+        description = "Whether the nodes fsync their log; see up. Default: ${DEFAULT-VALUE}")
     private Profile profile;
 
     @Spec
@@ -44,7 +44,7 @@ public final class DemoCommand implements Callable<Integer>
     @Mixin
     private PortOptions ports;
 
-    @Option(names = "--keep", description = "Leave it running when it is done.")
+    @Option(names = "--keep", description = "Leave the exchange running afterwards.")
     private boolean keep;
 
     DemoCommand()
@@ -103,8 +103,8 @@ public final class DemoCommand implements Callable<Integer>
         }
         if (null != dir)
         {
-            throw new CommandFailure(instance.dir() + " holds an exchange already, and the demo starts from an " +
-                "empty one; delete it with: " + instance.command("down --purge"));
+            throw new CommandFailure(instance.dir() + " already holds an exchange, but the demo needs a new one; " +
+                "delete it with: " + instance.command("down --purge"));
         }
         // Remove the leftovers of a failed demo.
         exchange.down();
@@ -120,9 +120,9 @@ public final class DemoCommand implements Callable<Integer>
         new Demo(checks, instance, exchange).run(settings);
         if (!keep && instance.exists())
         {
-            checks.step("Stop everything, for good", () ->
+            checks.step("Stop all processes", () ->
             {
-                checks.that("everything stopped by itself", stop(instance, exchange), "a process had to be killed");
+                checks.that("all processes shut down cleanly", stop(instance, exchange), "a process had to be killed");
                 checks.equal("processes left", 0, exchange.runningNames().size());
             });
             stop(instance, exchange);

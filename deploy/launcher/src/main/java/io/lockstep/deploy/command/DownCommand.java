@@ -28,7 +28,7 @@ public final class DownCommand implements Callable<Integer>
     @Mixin
     private InstanceOption instanceOption;
 
-    @Option(names = "--purge", description = "Then delete the folder of the instance, with its data, keys and logs.")
+    @Option(names = "--purge", description = "Also delete the instance's data, keys and logs.")
     private boolean purge;
 
     DownCommand()
@@ -59,11 +59,11 @@ public final class DownCommand implements Callable<Integer>
         if (purge)
         {
             out.println(instance.delete() ? "deleted " + instance.dir() :
-                "deleted all but the files of others in " + instance.dir());
+                "deleted the instance, but kept unrelated files in " + instance.dir());
         }
         if (!clean)
         {
-            out.println("not every process ended by itself: see above, and its log" +
+            out.println("a process had to be killed: see above, and its log" +
                 (purge ? " (deleted)" : " in " + instance.log(Instance.KAFKA).getParent()));
         }
         return clean ? 0 : 1;

@@ -27,15 +27,15 @@ import picocli.CommandLine.Spec;
     name = "drill",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Start three nodes and a gateway from copies of a backup, on ports of their own. Have two orders " +
-        "trade there, and delete it all again. The backup stays as it is. Needs three times its size on the disk.",
-    footer = {"", "Exit codes: 0 the exchange trades, 1 it does not, 2 wrong usage."})
+    description = "Test a backup: start three temporary nodes and a gateway from copies of it, on free ports, and " +
+        "match two orders. The backup is not modified. Needs free disk space of three times its size.",
+    footer = {"", "Exit codes: 0 the restored exchange trades, 1 it does not, 2 usage error."})
 public final class DrillCommand implements Callable<Integer>
 {
     /** Subdirectories of every node's data directory. */
     private static final List<String> PARTS = List.of("archive", "cluster");
 
-    @Parameters(paramLabel = "FOLDER", description = "Made by backup.")
+    @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command.")
     private Path folder;
 
     @Spec
@@ -53,14 +53,14 @@ public final class DrillCommand implements Callable<Integer>
             if (!Files.isDirectory(folder.resolve(part)))
             {
                 throw new ParameterException(
-                    spec.commandLine(), "FOLDER: " + folder + " is no backup: it has no folder " + part);
+                    spec.commandLine(), "FOLDER: " + folder + " is not a backup: missing subdirectory " + part);
             }
         }
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("drill"));
         final OwnExchange own = new OwnExchange(sources, instance);
         final Progress progress = new Progress(System.out);
-        progress.say("an exchange starts from the backup; its messages: " + own.log());
+        progress.say("starting an exchange from the backup; log: " + own.log());
         return own.use(InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST),
             (exchange) -> check(instance, exchange, progress)) ? 0 : 1;
     }
@@ -70,7 +70,7 @@ public final class DrillCommand implements Callable<Integer>
         final List<String> nodes = List.of(Instance.node(0), Instance.node(1), Instance.node(2));
         nodes.forEach((node) -> DirectoryTree.copy(folder, instance.data(node)));
         exchange.up(Set.copyOf(nodes));
-        progress.say("the nodes have every event up to " + new NodeStatus(instance).of(0).get("eventSeq"));
+        progress.say("the nodes are restored up to eventSeq " + new NodeStatus(instance).of(0).get("eventSeq"));
         exchange.up(Set.of(Instance.GATEWAY));
         final Checks checks = new Checks(System.out);
         new Smoke(checks, new LocalSite(instance, exchange)).run();

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "export",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Write what happened into files, one a day, in UTC. Beside each file stands a .proof, which names " +
-        "the recorded events that it was made from.",
+    description = "Export records into one file per UTC day. Each file gets a .proof file, which identifies the " +
+        "recorded events that it was derived from.",
     footer = {
         "",
         "Examples:",
@@ -31,21 +31,21 @@ public final class ExportCommand extends SettlementTool
     private InstanceOption instanceOption;
 
     @Parameters(index = "0", paramLabel = "WHAT",
-        description = "trades: CSV. order-records: JSON, a record a line. order-book: the same as a document of " +
-            "ISO 20022 auth.118. changes: who did what and why, in JSON. check: make a file again and compare.")
+        description = "trades: CSV. order-records: JSON Lines. order-book: the order records as an ISO 20022 " +
+            "auth.118 document. changes: the audit trail, in JSON. check: regenerate a file and compare it.")
     private String what;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "For check: the .proof of the file.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "For check: the export's .proof file.")
     private Path proof;
 
     @Option(names = "--from", paramLabel = "DAY", description = "First day, such as 2026-12-31. Default: today")
     private LocalDate from;
 
-    @Option(names = "--to", paramLabel = "DAY", description = "Last day. Default: the first")
+    @Option(names = "--to", paramLabel = "DAY", description = "Last day, inclusive. Default: the first day")
     private LocalDate to;
 
     @Option(names = "--out", paramLabel = "DIR", defaultValue = "records",
-        description = "Folder of the files. Default: ${DEFAULT-VALUE}")
+        description = "Output directory. Default: ${DEFAULT-VALUE}")
     private Path out;
 
     @Option(names = "--mic", paramLabel = "CODE", defaultValue = "XXXX",
@@ -56,7 +56,7 @@ public final class ExportCommand extends SettlementTool
     private String lei = "";
 
     @Option(names = "--dti", paramLabel = "ASSET=DTI", split = ",",
-        description = "For order-book: the digital token identifier of an asset. Several: with commas.")
+        description = "For order-book: the digital token identifiers of assets, comma-separated.")
     private List<String> dtis = List.of();
 
     ExportCommand()
@@ -72,7 +72,7 @@ public final class ExportCommand extends SettlementTool
         {
             if (null == proof)
             {
-                throw new CommandFailure("check: which .proof file?");
+                throw new CommandFailure("check: FILE is missing; pass a .proof file");
             }
             return run(tool, what, configuration(instance), proof.toAbsolutePath().toString());
         }

@@ -17,9 +17,9 @@ import picocli.CommandLine.Spec;
     name = "halt",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Halt trading in every market at once. Nobody can place orders then, but everybody can cancel " +
-        "them. The exchange records who did it, and why.",
-    footer = {"", "Exit codes: 0 nothing trades, 1 that is not certain, 2 wrong usage."})
+    description = "Halt trading in all markets. New orders are rejected, but cancels are still accepted. The " +
+        "exchange records the user and the reason.",
+    footer = {"", "Exit codes: 0 trading is halted, 1 it may not be, 2 usage error."})
 public final class HaltCommand implements Callable<Integer>
 {
     @Spec
@@ -28,7 +28,7 @@ public final class HaltCommand implements Callable<Integer>
     @Mixin
     private InstanceOption instanceOption;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "For the exchange's records, at most 128 bytes")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
     private String reason;
 
     HaltCommand()
@@ -48,7 +48,7 @@ public final class HaltCommand implements Callable<Integer>
             final double tookMs = (System.nanoTime() - sentNs) / (double)TimeUnit.MILLISECONDS.toNanos(1);
             if (!reply.applied())
             {
-                throw new CommandFailure("trading may go on: " + reply.code());
+                throw new CommandFailure("the halt was rejected, so trading may continue: " + reply.code());
             }
             spec.commandLine().getOut().println(reply.duplicate() ? "nothing trades" :
                 String.format(Locale.ROOT, "trading is halted in every market, %.1f ms after the command", tookMs));

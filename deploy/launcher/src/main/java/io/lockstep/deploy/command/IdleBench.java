@@ -35,9 +35,9 @@ import java.util.concurrent.TimeUnit;
     name = "bench idle",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Print the processor time of each process of the running exchange, without orders and under load, " +
-        "and the latency of orders that come a second apart, when all threads sleep. It trades as load does. With " +
-        "--dir DIR it measures an exchange that another checkout has started.")
+    description = "Print the CPU time of each process of the running exchange, idle and under load, and the latency " +
+        "at one order per second, when idle threads are parked. It sends real orders, as load does. With --dir it " +
+        "can measure an exchange started from another checkout.")
 final class IdleBench implements Callable<Integer>
 {
     private static final int WARM_UP_S = 10;
@@ -50,11 +50,11 @@ final class IdleBench implements Callable<Integer>
     private CommandSpec spec;
 
     @Option(names = "--duration", paramLabel = "S", defaultValue = "30",
-        description = "Seconds of each of the four phases. Default: ${DEFAULT-VALUE}")
+        description = "Duration of each of the four phases, in seconds. Default: ${DEFAULT-VALUE}")
     private int durationS;
 
     @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
-        description = "Orders a second under load, over SBE. Default: ${DEFAULT-VALUE}")
+        description = "Orders per second under load, over SBE. Default: ${DEFAULT-VALUE}")
     private int rate;
 
     private final Instance instance;
@@ -117,7 +117,7 @@ final class IdleBench implements Callable<Integer>
         }
         if (!processes.containsKey(Instance.GATEWAY))
         {
-            throw new CommandFailure("the exchange does not run; start it with: " + instance.command("up"));
+            throw new CommandFailure("the exchange is not running; start it with: " + instance.command("up"));
         }
     }
 
@@ -125,7 +125,7 @@ final class IdleBench implements Callable<Integer>
     {
         final Map<String, Long> usedNs = new LinkedHashMap<>();
         processes.forEach((name, process) -> usedNs.put(name, process.info().totalCpuDuration()
-            .orElseThrow(() -> new CommandFailure(name + " has ended")).toNanos()));
+            .orElseThrow(() -> new CommandFailure(name + " has exited")).toNanos()));
         return new Sample(System.nanoTime(), usedNs);
     }
 

@@ -9,8 +9,8 @@ import picocli.CommandLine.Option;
 final class InstanceOption
 {
     @Option(names = "--dir", paramLabel = "DIR",
-        description = "Folder of the instance: configuration, keys, data, logs. A package has it in " +
-            "~/.lockstep/run. Default: deploy/target/run")
+        description = "Instance directory: configuration, keys, data, logs. A package uses ~/.lockstep/run. Default: " +
+            "deploy/target/run")
     private Path dir;
 
     Instance instance()

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "keys",
     mixinStandardHelpOptions = true,
-    description = "Show which file holds the key of whom. The files are readable by their owner only.")
+    description = "List the key files by principal. Only their owner can read them.")
 public final class KeysCommand implements Runnable
 {
     @Spec
@@ -33,7 +33,7 @@ public final class KeysCommand implements Runnable
     private InstanceOption instanceOption;
 
     @Option(names = "--create",
-        description = "Make those that are missing, and a chain id, without starting anything: for deploy/compose.")
+        description = "Create missing keys and a chain id without starting a process, as deploy/compose needs.")
     private boolean create;
 
     KeysCommand()

@@ -17,7 +17,8 @@ import picocli.CommandLine.Unmatched;
  */
 @Command(
     name = "load",
-    description = "Send orders at a fixed rate and measure from when each was due. The exchange must be running.",
+    description = "Send orders to the running exchange at a fixed rate, and measure latency from each order's " +
+        "scheduled time.",
     footer = {
         "",
         "All further options go to the load client; load --help lists them. For example:",

@@ -42,10 +42,10 @@ public final class LogsCommand implements Callable<Integer>
     private String process;
 
     @Option(names = {"-n", "--lines"}, paramLabel = "N", defaultValue = "20",
-        description = "Lines of each log. Default: ${DEFAULT-VALUE}")
+        description = "Lines to print from each log. Default: ${DEFAULT-VALUE}")
     private int lineCount;
 
-    @Option(names = {"-f", "--follow"}, description = "Go on with what is written, until Ctrl-C.")
+    @Option(names = {"-f", "--follow"}, description = "Keep printing new lines until Ctrl-C.")
     private boolean follow;
 
     LogsCommand()
@@ -59,7 +59,7 @@ public final class LogsCommand implements Callable<Integer>
         final List<String> all = instance.processNames();
         if (null != process && !all.contains(process))
         {
-            throw new ParameterException(spec.commandLine(), "no process is called " + process + "; there are " +
+            throw new ParameterException(spec.commandLine(), "unknown process " + process + "; expected one of " +
                 String.join(", ", all));
         }
         final List<String> names = null == process ? all : List.of(process);

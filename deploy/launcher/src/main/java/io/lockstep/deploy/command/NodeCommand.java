@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "node",
     mixinStandardHelpOptions = true,
-    description = "Kill a node as a crash would, or start it again.")
+    description = "Kill a node to simulate a crash, or restart it.")
 public final class NodeCommand implements Runnable
 {
     @Spec
@@ -31,7 +31,7 @@ public final class NodeCommand implements Runnable
     @Override
     public void run()
     {
-        throw new ParameterException(spec.commandLine(), "kill or start?");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: kill or start");
     }
 
     @Command(name = "kill", mixinStandardHelpOptions = true, description = "Kill a node with SIGKILL.")
@@ -51,7 +51,7 @@ public final class NodeCommand implements Runnable
     }
 
     @Command(name = "start", mixinStandardHelpOptions = true,
-        description = "Start a node and wait until it is ready. After a kill that takes ten seconds or more.")
+        description = "Start a node and wait until it is ready. After a kill this takes ten seconds or more.")
     int start(
         @Mixin final InstanceOption instanceOption,
         @Parameters(paramLabel = "N", description = "Node id: 0, 1 or 2.") final int node)
@@ -63,7 +63,7 @@ public final class NodeCommand implements Runnable
             final LocalExchange exchange = exchange(instance);
             if (exchange.runningNames().contains(Instance.node(node)))
             {
-                spec.commandLine().getOut().println(Instance.node(node) + " is running already");
+                spec.commandLine().getOut().println(Instance.node(node) + " is already running");
                 return 0;
             }
             return AbortOnInterrupt.during(exchange::abort, () ->

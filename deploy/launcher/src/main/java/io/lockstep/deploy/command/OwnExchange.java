@@ -46,8 +46,8 @@ public final class OwnExchange
         final String[] files = dir.toFile().list();
         if (null != files && files.length > 0)
         {
-            throw new ParameterException(spec.commandLine(), "--dir: " + dir + " is not empty, and would be deleted " +
-                "at the end; name a new folder");
+            throw new ParameterException(spec.commandLine(), "--dir: " + dir + " is not empty and would be deleted " +
+                "afterwards; choose a new directory");
         }
     }
 
@@ -95,7 +95,7 @@ public final class OwnExchange
         {
             if (!isWell && !Thread.currentThread().isInterrupted())
             {
-                System.err.println("data and logs stay in " + instance.dir() + "; delete them with: " +
+                System.err.println("data and logs are kept in " + instance.dir() + "; delete them with: " +
                     instance.command("down --purge"));
             }
         }

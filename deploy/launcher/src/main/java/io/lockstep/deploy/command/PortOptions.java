@@ -11,30 +11,31 @@ public final class PortOptions
     static final class Choice
     {
         @Option(names = "--ports-from", paramLabel = "N",
-            description = "Use the " + PortLayout.SPAN + " ports from N on.")
+            description = "Use the " + PortLayout.SPAN + " consecutive ports that start at N.")
         private Integer from;
 
         @Option(names = "--free-ports",
-            description = "Use ports that are free; an instance keeps its own unless one is taken.")
+            description = "Pick free ports. An existing instance keeps its ports unless one is taken.")
         private boolean free;
     }
 
     @ArgGroup(exclusive = true)
     private Choice choice;
 
-    @Option(names = "--gateway-port", paramLabel = "N", description = "HTTP of the gateway. Default: 3001")
+    @Option(names = "--gateway-port", paramLabel = "N", description = "The gateway's HTTP port. Default: 3001")
     private Integer gateway;
 
-    @Option(names = "--bridge-port", paramLabel = "N", description = "HTTP of the settlement bridge. Default: 3011")
+    @Option(names = "--bridge-port", paramLabel = "N", description = "The settlement bridge's HTTP port. Default: 3011")
     private Integer bridge;
 
-    @Option(names = "--kafka-port", paramLabel = "N", description = "Kafka; its controller gets N+1. Default: 9093")
+    @Option(names = "--kafka-port", paramLabel = "N",
+        description = "Kafka's client port; its controller uses N+1. Default: 9093")
     private Integer kafka;
 
-    @Option(names = "--cql-port", paramLabel = "N", description = "CQL. Default: 9042")
+    @Option(names = "--cql-port", paramLabel = "N", description = "Cassandra's client port. Default: 9042")
     private Integer cql;
 
-    @Option(names = "--cql-storage-port", paramLabel = "N", description = "Cassandra itself. Default: 7000")
+    @Option(names = "--cql-storage-port", paramLabel = "N", description = "Cassandra's internode port. Default: 7000")
     private Integer cqlStorage;
 
     @Option(names = "--node-ports", paramLabel = "N",

@@ -9,20 +9,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "prove-balance",
     mixinStandardHelpOptions = true,
-    description = "Write the file with which a customer can check that their balances are in what the exchange says " +
-        "that it owes. It tells no other customer's balance.")
+    description = "Write a customer's inclusion proof, which shows that their balances are part of the published " +
+        "liabilities. It reveals no other customer's balance.")
 public final class ProveBalanceCommand extends SettlementTool
 {
     static final String TOOL = "io.lockstep.settlement.liabilities.LiabilityTool";
 
-    @Parameters(paramLabel = "ACCOUNT", description = "Whose balances.")
+    @Parameters(paramLabel = "ACCOUNT", description = "The customer's account id.")
     private long accountId;
 
     @Option(names = "--from", paramLabel = "DIR", defaultValue = "liabilities",
-        description = "Folder that prove-liabilities has written. Default: ${DEFAULT-VALUE}")
+        description = "Output directory of prove-liabilities. Default: ${DEFAULT-VALUE}")
     private Path from;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "The file. Default: balance-ACCOUNT.json")
+    @Option(names = "--out", paramLabel = "FILE", description = "Output file. Default: balance-ACCOUNT.json")
     private Path out;
 
     ProveBalanceCommand()

@@ -9,18 +9,18 @@ import picocli.CommandLine.Option;
 @Command(
     name = "prove-liabilities",
     mixinStandardHelpOptions = true,
-    description = "Sum up all balances in a tree, so that each customer can check that theirs is in the sum. Publish " +
-        "liabilities.json, and keep balances.private.csv to yourself.")
+    description = "Build a Merkle sum tree of all balances, in which each customer can verify their own. Publish " +
+        "liabilities.json, and keep balances.private.csv secret.")
 public final class ProveLiabilitiesCommand extends SettlementTool
 {
     @Mixin
     private InstanceOption instanceOption;
 
-    @Option(names = "--at-event", paramLabel = "N", description = "After this event. Default: now")
+    @Option(names = "--at-event", paramLabel = "N", description = "Use the balances after this eventSeq. Default: now")
     private Long lastEventSeq;
 
     @Option(names = "--out", paramLabel = "DIR", defaultValue = "liabilities",
-        description = "Folder of the proof. Default: ${DEFAULT-VALUE}")
+        description = "Output directory. Default: ${DEFAULT-VALUE}")
     private Path out;
 
     ProveLiabilitiesCommand()

@@ -16,8 +16,8 @@ import picocli.CommandLine.Unmatched;
  */
 @Command(
     name = "replay",
-    description = "Run a file of another engine's commands through the core alone, compare what comes of it with " +
-        "what is expected, and time it. replay --help says more.")
+    description = "Replay another engine's command file through the core alone, compare the output with the expected " +
+        "one, and time it. See replay --help.")
 public final class ReplayCommand implements Callable<Integer>
 {
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);

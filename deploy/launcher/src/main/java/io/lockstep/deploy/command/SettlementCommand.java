@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "settlement",
     mixinStandardHelpOptions = true,
-    description = "Pause a store, resume it, or fill it again from what the nodes have recorded. Trading and the " +
-        "other store go on.")
+    description = "Pause or resume writes to a store, or rebuild it from the nodes' recorded events. Trading and the " +
+        "other store are unaffected.")
 public final class SettlementCommand implements Runnable
 {
     private static final String KAFKA = "kafka";
@@ -46,7 +46,7 @@ public final class SettlementCommand implements Runnable
     /** Picocli mixin for {@code --yes}, which skips the prompt before an irreversible operation. */
     static final class Confirmation
     {
-        @Option(names = "--yes", description = "Do not ask.")
+        @Option(names = "--yes", description = "Skip the confirmation prompt.")
         private boolean given;
     }
 
@@ -61,11 +61,11 @@ public final class SettlementCommand implements Runnable
     public void run()
     {
         throw new ParameterException(spec.commandLine(),
-            "pause, resume, reset, skip, rebuild-db or rebuild-topic?");
+            "missing subcommand: pause, resume, reset, skip, rebuild-db or rebuild-topic");
     }
 
     @Command(name = "pause", mixinStandardHelpOptions = true,
-        description = "Write nothing to a store until it is resumed, also after a restart of the bridge.")
+        description = "Stop writing to a store until it is resumed. The pause survives restarts of the bridge.")
     int pause(
         @Mixin final InstanceOption instanceOption,
         @Parameters(paramLabel = "kafka|cql") final Store store,
@@ -80,7 +80,7 @@ public final class SettlementCommand implements Runnable
     }
 
     @Command(name = "resume", mixinStandardHelpOptions = true,
-        description = "Go on after a pause, or after a halt whose cause is gone.")
+        description = "Resume after a pause, or after a halt whose cause is fixed.")
     int resume(
         @Mixin final InstanceOption instanceOption, @Parameters(paramLabel = "kafka|cql") final Store store)
     {
@@ -88,40 +88,40 @@ public final class SettlementCommand implements Runnable
     }
 
     @Command(name = "reset", mixinStandardHelpOptions = true, sortOptions = false,
-        description = "Write again all rows that follow an event, such as after an old backup was restored. Rows " +
-            "that are there stay the same.")
+        description = "Rewrite all rows after an event, for example after restoring an old database backup. The " +
+            "writes are idempotent.")
     int reset(
         @Mixin final InstanceOption instanceOption,
         @Parameters(paramLabel = "cql") final Store store,
         @Option(names = "--to-seq", paramLabel = "N", required = true,
-            description = "Number of the last event whose rows are all there; 0 for none.") final long eventSeq,
+            description = "The last eventSeq whose rows are complete; 0 for none.") final long eventSeq,
         @Mixin final Confirmation confirmation)
     {
         if (Store.CQL != store)
         {
             throw new ParameterException(spec.commandLine(),
-                "a topic cannot be written again from its middle; use rebuild-topic");
+                "a topic cannot be rewritten from an offset; use rebuild-topic");
         }
         if (eventSeq < 0)
         {
-            throw new ParameterException(spec.commandLine(), "--to-seq must be 0 or more but is: " + eventSeq);
+            throw new ParameterException(spec.commandLine(), "--to-seq: must be at least 0, not " + eventSeq);
         }
         final Instance instance = existing(instanceOption);
         requireYes(confirmation, "write all rows after event " + eventSeq + " again");
         new SinkOrder(instance).give(CQL, "reset", Long.toString(eventSeq));
         spec.commandLine().getOut().println(
-            "ordered; this shows how far it has come: " + instance.command("status"));
+            "reset requested; follow its progress with: " + instance.command("status"));
         return 0;
     }
 
     @Command(name = "skip", mixinStandardHelpOptions = true, sortOptions = false,
-        description = "Leave out the one event at which a store has halted. A record with the reason stays, and " +
-            "verify reports what is missing.")
+        description = "Skip the event at which a store has halted. The reason is recorded, and verify reports the " +
+            "missing data.")
     int skip(
         @Mixin final InstanceOption instanceOption,
         @Parameters(paramLabel = "kafka|cql") final Store store,
         @Option(names = "--seq", paramLabel = "N", required = true,
-            description = "Number of the event, as the status tells it.") final long eventSeq,
+            description = "The eventSeq, as shown by status.") final long eventSeq,
         @Option(names = "--reason", paramLabel = "TEXT", required = true) final String reason,
         @Mixin final Confirmation confirmation)
     {
@@ -136,21 +136,21 @@ public final class SettlementCommand implements Runnable
         {
             throw new ParameterException(spec.commandLine(), "--reason must be one line of text");
         }
-        requireYes(confirmation, "leave event " + eventSeq + " out of " + store.word() + " for good");
+        requireYes(confirmation, "leave event " + eventSeq + " out of " + store.word() + " permanently");
         return order(instance, store.word(), "skip", eventSeq + " " + reason.strip());
     }
 
     @Command(name = "rebuild-db", mixinStandardHelpOptions = true,
-        description = "Drop the bridge's tables and fill them again from the first event on.")
+        description = "Drop the bridge's tables and rebuild them from the first event.")
     int rebuildDb(@Mixin final InstanceOption instanceOption, @Mixin final Confirmation confirmation)
     {
         final Instance instance = existing(instanceOption);
-        requireYes(confirmation, "drop the tables of " + instance.dir() + " and fill them again");
+        requireYes(confirmation, "drop the tables of " + instance.dir() + " and rebuild them");
         return order(instance, CQL, "rebuild", "");
     }
 
     @Command(name = "rebuild-topic", mixinStandardHelpOptions = true, sortOptions = false,
-        description = "Delete topics and fill them again from the first event on. Consumers begin anew.")
+        description = "Delete topics and rebuild them from the first event. Consumers must start over.")
     int rebuildTopic(
         @Mixin final InstanceOption instanceOption,
         @Parameters(paramLabel = "TOPIC", arity = "0..*",
@@ -166,10 +166,10 @@ public final class SettlementCommand implements Runnable
             if (!all.contains(topic))
             {
                 throw new ParameterException(spec.commandLine(),
-                    topic + " is not filled from events; there are " + String.join(", ", all));
+                    topic + " cannot be rebuilt from events; expected one of " + String.join(", ", all));
             }
         }
-        requireYes(confirmation, "delete " + String.join(", ", wanted) + " and fill them again");
+        requireYes(confirmation, "delete " + String.join(", ", wanted) + " and rebuild them");
         return order(instance, KAFKA, "rebuild", String.join(" ", wanted));
     }
 
@@ -187,12 +187,13 @@ public final class SettlementCommand implements Runnable
             return;
         }
         final PrintWriter out = spec.commandLine().getOut();
-        out.println("This will " + what + ". Type yes to go on:");
+        out.println("This will " + what + ". Type yes to continue:");
         out.flush();
         final Scanner in = new Scanner(System.in);
         if (!in.hasNextLine() || !"yes".equals(in.nextLine().strip()))
         {
-            throw new ParameterException(spec.commandLine(), "nothing was done; --yes does it without asking");
+            throw new ParameterException(spec.commandLine(), "not confirmed, so nothing was done; --yes skips the " +
+                "prompt");
         }
     }
 
@@ -214,7 +215,7 @@ public final class SettlementCommand implements Runnable
         final PrintWriter out = spec.commandLine().getOut();
         final String note = done ? note(instance, sink) : "";
         out.println(done ? sink + ": " + note :
-            "the bridge has not done it yet; the order stays until it does (see: " + instance.command("status") + ")");
+            "the request stays pending until the bridge carries it out (see: " + instance.command("status") + ")");
         out.flush();
         return note;
     }
@@ -229,6 +230,6 @@ public final class SettlementCommand implements Runnable
     {
         return new SystemStatus(instance, new Supervisor(instance.pids(), new Progress(System.out))).hops().stream()
             .filter((hop) -> sink.equals(hop.name())).map(SystemStatus.Hop::note).findFirst()
-            .orElse("the bridge does not answer");
+            .orElse("the bridge does not respond");
     }
 }

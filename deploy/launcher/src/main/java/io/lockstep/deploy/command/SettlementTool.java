@@ -23,7 +23,7 @@ abstract class SettlementTool implements Callable<Integer>
         if (!Files.exists(file))
         {
             throw new CommandFailure("the bridge never ran in " + instance.dir() +
-                "; start everything first: " + instance.command("up"));
+                "; start it with: " + instance.command("up"));
         }
         return file.toString();
     }

@@ -26,10 +26,10 @@ import picocli.CommandLine.Option;
     name = "smoke",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Check a running exchange after a deployment, in seconds: each process is ready, two orders trade, " +
-        "the trade is in the database, all nodes agree. It uses a market and two accounts of its own, and leaves " +
-        "them closed and empty.",
-    footer = {"", "Exit codes: 0 all checks passed, 1 one failed, 2 wrong usage."})
+    description = "Smoke-test a running exchange in seconds: all processes are ready, two orders match, the trade " +
+        "reaches the database, and the nodes agree. It creates a market and two accounts, and leaves them closed and " +
+        "empty.",
+    footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 usage error."})
 public final class SmokeCommand implements Callable<Integer>
 {
     /** Shorter than the default: after a deployment the operator wants a prompt failure report. */
@@ -38,22 +38,22 @@ public final class SmokeCommand implements Callable<Integer>
     @Mixin
     private InstanceOption instanceOption;
 
-    @ArgGroup(exclusive = false, heading = "An exchange on several machines, seen from the gateway's:%n")
+    @ArgGroup(exclusive = false, heading = "For an exchange on several machines, run on the gateway's with:%n")
     private Elsewhere elsewhere;
 
     /** Endpoints of an exchange that is not a local instance. */
     private static final class Elsewhere
     {
         @Option(names = "--gateway", required = true, paramLabel = "URL",
-            description = "Such as http://127.0.0.1:3001")
+            description = "The gateway's URL, such as http://127.0.0.1:3001")
         private URI gateway;
 
         @Option(names = "--processes", required = true, split = ",", paramLabel = "HOST:PORT",
-            description = "Each node and the bridge, as in operations.processes of the gateway.")
+            description = "The status endpoints of all nodes and the bridge, as in the gateway's operations.processes.")
         private List<String> processes;
 
         @Option(names = "--keys", required = true, paramLabel = "DIR",
-            description = "Folder that has api-admin.key and api-cashier.key.")
+            description = "Directory that contains api-admin.key and api-cashier.key.")
         private Path keys;
     }
 

@@ -14,9 +14,9 @@ import picocli.CommandLine.Spec;
     name = "snapshot",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Have one node after the other take a snapshot now, and wait for it. The next start replays " +
-        "only what came after it. What happens to trading meanwhile is up to snapshot.mode.",
-    footer = {"", "Exit codes: 0 every node has it, 1 a node does not run or did not get it in time, 2 wrong usage."})
+    description = "Take a snapshot on each node in turn, and wait for it. A restart then replays only the later log. " +
+        "snapshot.mode determines whether trading pauses.",
+    footer = {"", "Exit codes: 0 every node has a new snapshot, 1 a node is down or timed out, 2 usage error."})
 public final class SnapshotCommand implements Callable<Integer>
 {
     @Spec
@@ -26,7 +26,7 @@ public final class SnapshotCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
-        description = "How long to wait for it. Default: ${DEFAULT-VALUE}")
+        description = "Timeout for all nodes together. Default: ${DEFAULT-VALUE}")
     private int timeoutSeconds;
 
     SnapshotCommand()

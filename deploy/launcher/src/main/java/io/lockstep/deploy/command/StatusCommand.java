@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "status",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Show every process and how far each store has come. Exit code 0 if all of them are ready, else 1.")
+    description = "Show each process's state and each store's lag. Exit code 0 if all are ready, otherwise 1.")
 public final class StatusCommand implements Callable<Integer>
 {
     @Spec
@@ -30,7 +30,7 @@ public final class StatusCommand implements Callable<Integer>
     @Mixin
     private InstanceOption instanceOption;
 
-    @Option(names = "--json", description = "Print JSON, with the whole status page of each process.")
+    @Option(names = "--json", description = "Print JSON, including each process's full status page.")
     private boolean json;
 
     StatusCommand()

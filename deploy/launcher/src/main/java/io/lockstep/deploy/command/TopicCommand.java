@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
     name = "topic",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Print records of a Kafka topic: offset, key, headers, value. JSON is printed as it is, anything " +
-        "else as hexadecimal with the SBE header read.",
+    description = "Print records of a Kafka topic: offset, key, headers, value. Text is printed unchanged, binary " +
+        "values as a decoded SBE header and hex.",
     footer = {"", "Example: deploy/lockstep topic balance.events --count 5"})
 public final class TopicCommand implements Callable<Integer>
 {
@@ -35,11 +35,12 @@ public final class TopicCommand implements Callable<Integer>
     private String topic;
 
     @Option(names = "--from", paramLabel = "OFFSET", defaultValue = "0",
-        description = "First offset, in every partition. Negative: so many before the end. Default: ${DEFAULT-VALUE}")
+        description = "First offset in every partition; a negative value counts back from the end. Default: " +
+            "${DEFAULT-VALUE}")
     private long fromOffset;
 
     @Option(names = "--count", paramLabel = "N", defaultValue = "20",
-        description = "Print at most so many records. Default: ${DEFAULT-VALUE}")
+        description = "Maximum number of records to print. Default: ${DEFAULT-VALUE}")
     private int count;
 
     TopicCommand()

@@ -27,12 +27,12 @@ import picocli.CommandLine.Spec;
     name = "up",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Start three nodes and the gateway, say when orders can be sent, then start Cassandra, Kafka and " +
-        "the bridge, and return when all of them are ready.",
+    description = "Start three nodes, the gateway, the bridge, Kafka and Cassandra, and wait until all are ready. " +
+        "Orders are accepted before the stores are up.",
     footer = {
         "",
-        "The first start makes configuration and keys in DIR. A later one goes on with the data that is there and " +
-            "starts only what is not running. Ctrl-C stops what was started so far."})
+        "The first start creates configuration and keys in DIR. Later starts keep the data and start only missing " +
+            "processes. Ctrl-C stops the processes started so far."})
 public final class UpCommand implements Callable<Integer>
 {
     private static final long DEFAULT_SEED = 1;
@@ -44,21 +44,22 @@ public final class UpCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Option(names = "--profile", paramLabel = "durable|fast",
-        description = "durable (default): nodes force their log to the disk before they acknowledge. " +
-            "fast: they don't; a power cut of all nodes loses acknowledged orders.")
+        description = "durable (default): nodes fsync their log before they acknowledge. fast: no fsync, so a power " +
+            "cut of all nodes loses acknowledged orders.")
     private Profile profile;
 
     @Option(names = "--market",
-        description = "Make BTCUSDT and other markets, accounts with money and API keys, and keep the markets " +
-            "trading. Later starts of this exchange do so too.")
+        description = "Create BTCUSDT and other markets and funded accounts with API keys, and simulate trading. The " +
+            "setting persists across restarts.")
     private boolean market;
 
     @Option(names = "--market-seed", paramLabel = "N",
-        description = "What the market does follows from this number. Implies --market. Default: 1")
+        description = "Random seed of the market simulator. Implies --market. Default: 1")
     private Long marketSeed;
 
     @Option(names = "--no-stores",
-        description = "Leave Cassandra, Kafka and the bridge out. A later up adds them, and they get every event.")
+        description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
+            "the first event.")
     private boolean withoutStores;
 
     @Mixin
@@ -115,7 +116,7 @@ public final class UpCommand implements Callable<Integer>
         {
             if (!all.contains(name))
             {
-                throw new ParameterException(spec.commandLine(), "no process is called " + name + "; there are " +
+                throw new ParameterException(spec.commandLine(), "unknown process " + name + "; expected one of " +
                     String.join(", ", all));
             }
         }
@@ -144,7 +145,7 @@ public final class UpCommand implements Callable<Integer>
         }
         if (exchange.runningNames().contains(Instance.MARKET))
         {
-            out.println("traders  " + instance.traderKeys() + "  (API keys of accounts with money)");
+            out.println("traders  " + instance.traderKeys() + "  (API keys of funded accounts)");
         }
         out.println("logs     " + instance.log(Instance.GATEWAY).getParent());
         out.println("next     " + instance.command("status") + "    stop: " + instance.command("down"));

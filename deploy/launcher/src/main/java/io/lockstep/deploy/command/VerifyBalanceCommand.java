@@ -9,15 +9,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify-balance",
     mixinStandardHelpOptions = true,
-    description = "Check a file of prove-balance. It needs no exchange, only the file and the root that the exchange " +
-        "has published.")
+    description = "Verify an inclusion proof from prove-balance. It needs only the file and the published root, not " +
+        "a running exchange.")
 public final class VerifyBalanceCommand extends SettlementTool
 {
-    @Parameters(paramLabel = "FILE", description = "That the exchange gave the customer.")
+    @Parameters(paramLabel = "FILE", description = "The customer's inclusion proof.")
     private Path file;
 
     @Option(names = "--root", paramLabel = "ROOT",
-        description = "That the exchange has published. Without it the file's own root is printed, to be compared.")
+        description = "The published Merkle root. If omitted, the proof's root is printed for comparison.")
     private String root;
 
     VerifyBalanceCommand()

@@ -23,9 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "verify",
     mixinStandardHelpOptions = true,
-    description = "Check recorded events, Kafka and the database against each other: no gap, hash chain, " +
-        "conservation, every column of every table, every record of every topic. Exits with 1 on a difference or a " +
-        "missing node, and with 2 when a store or all nodes cannot be read.")
+    description = "Verify the nodes' events, Kafka and the database against each other: no gaps, an intact hash " +
+        "chain, conservation of funds, and every column and record. Exit code 1 on a difference or a missing node, 2 " +
+        "if a store or all nodes are unreadable.")
 public final class VerifyCommand implements Callable<Integer>
 {
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
@@ -35,19 +35,19 @@ public final class VerifyCommand implements Callable<Integer>
 
     @Option(
         names = "--without-node", paramLabel = "ID", split = ",",
-        description = "Leave out this node, such as one that is known to be down, and say so in the result. Several: " +
-            "1,2.")
+        description = "Exclude these nodes, such as one that is known to be down, and note it in the result. " +
+            "Comma-separated.")
     private List<Integer> leftOut = List.of();
 
     @Option(names = "--from-event", paramLabel = "N",
-        description = "Ask the stores for events from this one on only. The nodes are read from their first event.")
+        description = "Check the stores from this eventSeq on. The nodes are still read from their first event.")
     private Long firstEventSeq;
 
-    @Option(names = "--to-event", paramLabel = "N", description = "Read no further than this event.")
+    @Option(names = "--to-event", paramLabel = "N", description = "Stop after this eventSeq.")
     private Long lastEventSeq;
 
     @Option(names = "--metrics-file", paramLabel = "FILE",
-        description = "Write the result as metrics too, in the text format of Prometheus.")
+        description = "Also write the result in the Prometheus text format.")
     private Path metricsFile;
 
     VerifyCommand()
@@ -62,7 +62,7 @@ public final class VerifyCommand implements Callable<Integer>
         if (!Files.exists(instance.config("bridge.properties")))
         {
             throw new CommandFailure("the bridge never ran in " + instance.dir() +
-                "; start everything first: " + instance.command("up"));
+                "; start it with: " + instance.command("up"));
         }
         final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
         return Foreground.run("verify", new ProcessBuilder(parts.verifyCommand(options()))

@@ -137,8 +137,8 @@ public final class Instance
         }
         catch (final IllegalArgumentException ex)
         {
-            throw new CommandFailure(dir.resolve(MARKER) + " is damaged (" + ex.getMessage() + "); remove " + dir +
-                " if its data may go", ex);
+            throw new CommandFailure(dir.resolve(MARKER) + " is corrupt (" + ex.getMessage() + "); remove " + dir +
+                " if its data is not needed", ex);
         }
     }
 

@@ -35,8 +35,8 @@ public final class InstanceLock
             {
                 if (null == tryLock(channel))
                 {
-                    throw new CommandFailure("another lockstep command is at work in " + instance.dir() +
-                        "; wait for its end");
+                    throw new CommandFailure("another lockstep command has locked " + instance.dir() +
+                        "; wait until it exits");
                 }
                 return action.get();
             }

@@ -90,12 +90,12 @@ public record InstanceSettings(
     {
         if (port < 1 || port > MAX_PORT)
         {
-            throw new CommandFailure("port " + port + ", which " + name + " would have, is not from 1 to " + MAX_PORT);
+            throw new CommandFailure("port " + port + " of " + name + " must be from 1 to " + MAX_PORT);
         }
         if (null != other)
         {
-            throw new CommandFailure("port " + port + " would be that of " + other + " and of " + name +
-                "; choose others, such as with --free-ports");
+            throw new CommandFailure("port " + port + " is assigned to both " + other + " and " + name +
+                "; choose other ports, or use --free-ports");
         }
     }
 

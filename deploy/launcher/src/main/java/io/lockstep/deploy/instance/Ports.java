@@ -39,8 +39,8 @@ public final class Ports
             }
         }
         throw new CommandFailure("no " + PortLayout.SPAN +
-            " free ports in a row between " + LOWEST + " and " + HIGHEST +
-            "; name some with --ports-from");
+            " consecutive free ports between " + LOWEST + " and " + HIGHEST +
+            "; choose a range with --ports-from");
     }
 
     /** Whether the port can be bound on 127.0.0.1, for both TCP and UDP. */

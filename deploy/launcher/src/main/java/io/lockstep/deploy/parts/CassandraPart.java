@@ -63,7 +63,7 @@ public final class CassandraPart
         final Path jamm = classpath.stream()
             .filter((jar) -> jar.getFileName().toString().startsWith("jamm-"))
             .findFirst()
-            .orElseThrow(() -> new CommandFailure("the class path of Cassandra holds no jamm"));
+            .orElseThrow(() -> new CommandFailure("the jamm agent is missing from Cassandra's class path"));
         final JavaCommand java = new JavaCommand(JavaHomes.cassandra(environment), instance, name)
             .classesFrom(Cache.archives(sources, instance), Instance.CASSANDRA,
                 ClassArchives.isWrittenBy(settings.stores(), Instance.CASSANDRA, node))

@@ -123,7 +123,8 @@ final class Checkout implements ModuleJars
             {
                 if (!Files.exists(Path.of(entry)))
                 {
-                    throw new CommandFailure(entry + " is gone, which " + module + " needs; build again: mvn package");
+                    throw new CommandFailure(entry + " is missing, but " + module + " needs it; rebuild with: mvn " +
+                        "package");
                 }
                 jars.add(Path.of(entry));
             }

@@ -41,7 +41,7 @@ public final class ClusterSnapshot
         final int leader = nodes.leader();
         if (NodeStatus.NO_LEADER == leader)
         {
-            throw new CommandFailure("no node leads, so there is no log to take one of; see " +
+            throw new CommandFailure("cannot take a snapshot: no node is the leader; see " +
                 instance.command("status"));
         }
         final long startNs = System.nanoTime();
@@ -81,7 +81,7 @@ public final class ClusterSnapshot
         }
         catch (final IOException ex)
         {
-            throw new CommandFailure(Instance.node(node) + " cannot be asked: " + ex);
+            throw new CommandFailure(Instance.node(node) + ": cannot write the snapshot trigger file: " + ex);
         }
     }
 

@@ -143,7 +143,7 @@ public final class KafkaPart
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.to(log.toFile()))
             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
-        if (0 != Foreground.run("the formatting of Kafka's storage", format, Await.PATIENCE_MS))
+        if (0 != Foreground.run("Kafka's storage tool", format, Await.PATIENCE_MS))
         {
             throw new CommandFailure("cannot format the storage of Kafka; " + log + " says:\n    " +
                 String.join("\n    ", LogTail.lastLines(log, 10)));

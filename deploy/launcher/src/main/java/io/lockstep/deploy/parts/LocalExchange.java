@@ -116,10 +116,10 @@ public final class LocalExchange
     {
         if (!settings.ports().equals(wanted.ports()) && !runningNames().isEmpty())
         {
-            throw new CommandFailure("the exchange in " + instance.dir() + " runs on other ports; leave the options " +
-                "out, or first stop it with: " + instance.command("down"));
+            throw new CommandFailure("the exchange in " + instance.dir() + " is running on other ports; omit the " +
+                "port options, or first stop it with: " + instance.command("down"));
         }
-        final String otherwise = "; leave the option out to keep that, use another --dir, or start over with: " +
+        final String otherwise = "; omit the option to keep it, use another --dir, or start over with: " +
             instance.command("down --purge");
         if (instance.hasData() && settings.profile() != wanted.profile())
         {
@@ -338,7 +338,7 @@ public final class LocalExchange
     public void signal(final String signal, final String process)
     {
         final long pid = supervisor.livePid(process).orElseThrow(
-            () -> new CommandFailure(process + " has ended; see " + instance.log(process)));
+            () -> new CommandFailure(process + " has exited; see " + instance.log(process)));
         if (0 != Foreground.run("kill", new ProcessBuilder("kill", signal, Long.toString(pid)), Await.PATIENCE_MS))
         {
             throw new CommandFailure("kill " + signal + " " + pid + " failed");

@@ -40,8 +40,8 @@ final class UnpackedPackage implements ModuleJars
         final Path file = root.resolve(CLASSPATHS).resolve(Path.of(module).getFileName());
         if (!Files.exists(file))
         {
-            throw new CommandFailure(module + " is not in " + root + ". The tar.gz has all but exchange-core, " +
-                "with which bench compares: that runs from a checkout of the sources");
+            throw new CommandFailure(module + " is not in " + root + ". The tar.gz has every module except " +
+                "exchange-core, so bench core needs a source checkout");
         }
         try
         {
@@ -50,7 +50,8 @@ final class UnpackedPackage implements ModuleJars
             {
                 if (!Files.exists(jar))
                 {
-                    throw new CommandFailure(jar + " is gone, which " + module + " needs; unpack the package again");
+                    throw new CommandFailure(jar + " is missing, but " + module + " needs it; unpack the package " +
+                        "again");
                 }
             }
             return jars;

@@ -40,7 +40,7 @@ public final class Foreground
             {
                 return process.exitValue();
             }
-            throw new CommandFailure(name + " did not end within " + timeoutMs / 1000 + " s");
+            throw new CommandFailure(name + " did not exit within " + timeoutMs / 1000 + " s");
         }
         catch (final InterruptedException ex)
         {

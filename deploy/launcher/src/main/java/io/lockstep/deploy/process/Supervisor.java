@@ -139,7 +139,7 @@ public final class Supervisor
                 failIfAborted();
                 if (!isRunning(spec, retryAtMs, restarted, beginMs))
                 {
-                    reasons.put(spec.name(), "it ended and is started again");
+                    reasons.put(spec.name(), "exited, restarting");
                     continue;
                 }
                 final String reason = spec.readiness().reasonNotReady();
@@ -191,10 +191,10 @@ public final class Supervisor
         final int restarts = restarted.getOrDefault(spec.name(), 0);
         if (0 == spec.retryForMs() || nowMs() - beginMs > spec.retryForMs() && restarts >= LEAST_RESTARTS)
         {
-            throw failure(spec, "ended before it was ready" + exitCodeInWords(spec.name()));
+            throw failure(spec, "exited before it was ready" + exitCodeInWords(spec.name()));
         }
-        progress.say(spec.name() + " ended" + exitCodeInWords(spec.name()) +
-            " before it was ready; starting it again (why: " + spec.log() + ")");
+        progress.say(spec.name() + " exited" + exitCodeInWords(spec.name()) +
+            " before it was ready; restarting it (log: " + spec.log() + ")");
         restarted.put(spec.name(), restarts + 1);
         retryAtMs.put(spec.name(), nowMs() + RESTART_DELAY_MS);
         return false;
@@ -267,7 +267,7 @@ public final class Supervisor
         final StillWaiting waiting = new StillWaiting(progress::say);
         final boolean clean = Await.until(timeoutMs, () ->
         {
-            waiting.on(() -> name + " to end");
+            waiting.on(() -> name + " to exit");
             return pidFile.livePid().isEmpty();
         });
         if (clean)
@@ -276,7 +276,7 @@ public final class Supervisor
         }
         else
         {
-            progress.say(name + " did not end within " + timeoutMs / 1000 + " s of SIGTERM: killing it");
+            progress.say(name + " did not exit within " + timeoutMs / 1000 + " s of SIGTERM: killing it");
             kill(name);
         }
         pidFile.delete();

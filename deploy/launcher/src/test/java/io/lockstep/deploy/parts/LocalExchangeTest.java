@@ -59,7 +59,7 @@ class LocalExchangeTest
 
         exchange.supervisor().pidFile(Instance.GATEWAY).write(ProcessHandle.current().pid());
         final String message = refusal(settings(PortLayout.from(23_000)).withMarket(SEED));
-        assertTrue(message.contains("runs on other ports"), message);
+        assertTrue(message.contains("is running on other ports"), message);
     }
 
     @Test
@@ -90,9 +90,9 @@ class LocalExchangeTest
     {
         final PortLayout ports = PortLayout.defaults();
         String message = refusal(settings(ports.withNodesFrom(65_500)));
-        assertTrue(message.contains("port 65600, which node1 would have, is not from 1 to 65535"), message);
+        assertTrue(message.contains("port 65600 of node1 must be from 1 to 65535"), message);
         message = refusal(settings(ports.withNodesFrom(8_942)));
-        assertTrue(message.contains("port 9042 would be that of cassandra and of node1"), message);
+        assertTrue(message.contains("port 9042 is assigned to both cassandra and node1"), message);
     }
 
     /** Its port follows from the gateway's, so nobody has chosen it. */
@@ -104,6 +104,6 @@ class LocalExchangeTest
             usual.cql(), usual.cqlStorage(), usual.nodes());
         exchange.setUp(settings(ports));
         final String message = refusal(settings(ports).withMarket(SEED));
-        assertTrue(message.contains("port 3011 would be that of bridge and of market"), message);
+        assertTrue(message.contains("port 3011 is assigned to both bridge and market"), message);
     }
 }

@@ -42,7 +42,7 @@ class SourceTreeTest
 
         assertEquals(List.of(own, library), unpacked.processClasspath("client-gateway/gateway"));
         assertTrue(assertThrows(CommandFailure.class, () -> unpacked.serverClasspath("deploy/kafka"))
-            .getMessage().contains("library-2.jar is gone"));
+            .getMessage().contains("library-2.jar is missing"));
         final String notPacked = "benchmarks/engines/exchange-core";
         assertTrue(assertThrows(CommandFailure.class, () -> unpacked.processClasspath(notPacked))
             .getMessage().contains(notPacked + " is not in"));

@@ -102,7 +102,7 @@ class SupervisorTest
             "if [ -f tried ]; then touch up; exec sleep 300; fi; touch tried; exit 1", whenExists("up"), 30_000);
         supervisor().start(spec);
         supervisor.awaitReady(List.of(spec), 20_000);
-        assertTrue(said().contains("starting it again"), said());
+        assertTrue(said().contains("restarting it"), said());
         assertTrue(supervisor.livePid("p").isPresent());
     }
 

@@ -46,8 +46,8 @@ final class Licences
     {
         Files.createDirectories(folder);
         final List<String> table = new ArrayList<>(List.of(
-            "The jars that others made, with the licence that each one's pom names. The texts are in texts/. What a",
-            "jar itself says of licences and copyright is in the folder with its name.", ""));
+            "Third-party jars, with the licence that each pom declares. The licence texts are in texts/. Licence and",
+            "copyright notices found inside a jar are in the directory named after it.", ""));
         final Set<String> ids = new TreeSet<>();
         for (final Library library : libraries)
         {
@@ -80,7 +80,7 @@ final class Licences
             {
                 if (null == text)
                 {
-                    throw new IOException("no text is known of the licence " + id);
+                    throw new IOException("no text is available for the licence " + id);
                 }
                 Files.copy(text, folder.resolve("texts").resolve(id + ".txt"));
             }

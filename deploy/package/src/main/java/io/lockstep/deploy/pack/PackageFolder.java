@@ -63,7 +63,7 @@ final class PackageFolder
             }
             else if (!known.equals(jar) && -1 != Files.mismatch(known, jar))
             {
-                throw new IOException(known + " and " + jar + " have one name and differ: give one another name");
+                throw new IOException(known + " and " + jar + " have the same name but different content; rename one");
             }
             lines.add(name);
         }

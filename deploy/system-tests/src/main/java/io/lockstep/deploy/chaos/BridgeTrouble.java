@@ -157,7 +157,8 @@ final class BridgeTrouble extends Trouble
         ownEnds++;
         if (ownEnds > MAX_OWN_ENDS)
         {
-            throw new CommandFailure("the bridge ended " + ownEnds + " times by itself, with exit code " + code);
+            throw new CommandFailure("the bridge exited " +
+                "unexpectedly " + ownEnds + " times in a row, last with exit code " + code);
         }
         start(isArmed);
         return false;

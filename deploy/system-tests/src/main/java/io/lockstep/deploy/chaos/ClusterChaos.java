@@ -90,11 +90,11 @@ public final class ClusterChaos
             startNodes();
             run(ofClocks, deadline);
         }
-        progress.say("ms without an answer at p50, p99 and most: " + outages);
-        progress.say("with damaged files nodes refused to start " + refusedCount +
+        progress.say("ms without a response (p50, p99, max): " + outages);
+        progress.say("with corrupt files, nodes failed to start " + refusedCount +
             " times, and agreed with the others " + harmlessCount + " times");
         progress.say(done + "; " + commandCount + " commands, " + answerCount + " answered: " + found +
-            (found.isNone() ? ", state of all nodes equal" : "") + ", no recovery without help " + stuckCount +
+            (found.isNone() ? ", state of all nodes equal" : "") + ", failures to recover unaided " + stuckCount +
             leftOut(missing));
         return found.isNone() && 0 == stuckCount;
     }
@@ -154,7 +154,8 @@ public final class ClusterChaos
         final Consumer<Fault> onDone = (fault) ->
         {
             done.add(fault);
-            progress.say(done.total() + ": " + fault.words() + ", no answer for " + traffic.longestSilenceMs() + " ms");
+            progress.say(done.total() + ": " + fault.words() + ", no response " +
+                "for " + traffic.longestSilenceMs() + " ms");
         };
         final NodeTrouble ofNodes = new NodeTrouble(
             nodes, machines, traffic, outages, random, onDone, progress::say);
@@ -210,15 +211,15 @@ public final class ClusterChaos
             Machines.NODES.forEach(machines::cutPower);
             final String loss = loss(nodes, history);
             lossCount += loss.isEmpty() ? 0 : 1;
-            progress.say("control " + count + ": of " + history.answeredCount() + " answered commands are lost: " +
+            progress.say("control " + count + ": of " + history.answeredCount() + " acknowledged commands, lost: " +
                 (loss.isEmpty() ? "none" : loss));
             Machines.NODES.forEach((node) -> nodes.kill(Instance.node(node)));
             Machines.NODES.forEach(nodes::erase);
             startNodes();
             ClusterMarket.create(instance);
         }
-        progress.say("control: " + lossCount + " of " + count + " power cuts with profile fast lost what was " +
-            "acknowledged" + (lossCount > 0 ? "" : ". Some must: these power cuts show nothing"));
+        progress.say("control: " + lossCount + " of " + count + " power cuts with profile fast lost acknowledged " +
+            "commands" + (lossCount > 0 ? "" : ". At least one must, or the simulated power cuts prove nothing"));
         return lossCount > 0;
     }
 

@@ -55,7 +55,7 @@ final class ClusterMarket
         final Reply reply = client.send(command);
         if (!reply.applied())
         {
-            throw new CommandFailure("the market cannot be made: " + reply.code());
+            throw new CommandFailure("cannot create the market: " + reply.code());
         }
     }
 }

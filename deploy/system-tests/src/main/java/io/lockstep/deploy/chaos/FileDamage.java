@@ -43,7 +43,7 @@ final class FileDamage
         final List<Path> lists = files.stream().filter((file) -> !file.toString().endsWith(".rec")).toList();
         if (recordings.isEmpty() || lists.isEmpty())
         {
-            throw new CommandFailure("a node without a log has nothing to damage: " + data);
+            throw new CommandFailure("no recordings to corrupt in " + data);
         }
         final List<Path> chosen = random.nextInt(3) > 0 ? recordings : lists;
         return damage(chosen.get(random.nextInt(chosen.size())), random);
@@ -68,7 +68,7 @@ final class FileDamage
                 case 0 ->
                 {
                     block.put(0, (byte)(block.get(0) ^ 1 << random.nextInt(Byte.SIZE)));
-                    what = "a bit turned";
+                    what = "a flipped bit";
                 }
                 case 1 ->
                 {
@@ -82,12 +82,12 @@ final class FileDamage
                     channel.read(block, written(channel, random));
                     // Guarantee a change, even if the other block has the same content.
                     block.put(0, (byte)(first + 1));
-                    what = "another block";
+                    what = "a misdirected block";
                 }
                 default ->
                 {
                     channel.truncate(place);
-                    return file + " ends at " + place;
+                    return file + " is truncated at " + place;
                 }
             }
             channel.write(block.clear(), place);

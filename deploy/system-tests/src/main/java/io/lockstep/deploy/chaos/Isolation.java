@@ -96,7 +96,7 @@ public final class Isolation
         }
         catch (final IOException ex)
         {
-            System.err.println("lockstep: cannot end what runs isolated: " + ex.getMessage());
+            System.err.println("lockstep: cannot stop the isolated process: " + ex.getMessage());
         }
         process.destroyForcibly();
     }
@@ -115,7 +115,7 @@ public final class Isolation
             }
             catch (final IOException ex)
             {
-                System.err.println("lockstep: the caller is gone: " + ex.getMessage());
+                System.err.println("lockstep: the parent process is gone: " + ex.getMessage());
             }
             System.exit(INTERRUPTED);
         }, "caller-watch");

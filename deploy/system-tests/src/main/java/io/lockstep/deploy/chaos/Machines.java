@@ -247,8 +247,8 @@ final class Machines
             cutPower(0);
             if (!Files.exists(forced) || Files.size(forced) < BLOCK || Files.exists(unforced))
             {
-                throw new CommandFailure("a power cut cannot be had here: after one the file that was forced is " +
-                    (Files.exists(forced) ? "there" : "gone") + ", and the other one is " +
+                throw new CommandFailure("cannot simulate a power cut here: afterwards the fsynced file is " +
+                    (Files.exists(forced) ? "there" : "gone") + ", and the unsynced file is " +
                     (Files.exists(unforced) ? "there" : "gone"));
             }
             Files.delete(forced);
@@ -294,7 +294,7 @@ final class Machines
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())), Await.PATIENCE_MS);
         if (0 != code)
         {
-            throw new CommandFailure(String.join(" ", command) + " ended with exit code " + code + "; see " + log);
+            throw new CommandFailure(String.join(" ", command) + " exited with code " + code + "; see " + log);
         }
     }
 }

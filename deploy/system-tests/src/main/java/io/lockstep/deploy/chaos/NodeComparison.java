@@ -56,7 +56,8 @@ final class NodeComparison
             }
             if (!checked[node].equals(checked[0]))
             {
-                throw new CommandFailure(Instance.node(node) + " has other events than " + Instance.node(0) + ": " +
+                throw new CommandFailure(Instance.node(node) + " has events that diverge " +
+                    "from " + Instance.node(0) + ": " +
                     checked[node] + ", " + checked[0]);
             }
         }
@@ -82,12 +83,13 @@ final class NodeComparison
             final int id = node;
             if (!Await.until(AGREED_WITHIN_MS, () -> isAt(nodes.of(id), reply.logPosition())))
             {
-                throw new CommandFailure(Instance.node(node) + " does not come to " + reply.logPosition() + ": " +
+                throw new CommandFailure(Instance.node(node) + " did not reach log " +
+                    "position " + reply.logPosition() + ": " +
                     nodes.of(node));
             }
             if (!hash.equals(nodes.of(node).get("stateHash")))
             {
-                throw new CommandFailure("the state of " + Instance.node(node) + " is not " + hash + " at " +
+                throw new CommandFailure("the state hash of " + Instance.node(node) + " is not " + hash + " at " +
                     reply.logPosition() + ": " + nodes.of(node));
             }
         }

@@ -71,18 +71,18 @@ final class NodeRecovery
         }
         if (traffic.answerCount() <= answersBefore)
         {
-            missing.add("an answer");
+            missing.add("a response");
         }
         waiting.on(() -> String.join(", ", missing));
         if (!missing.isEmpty() && System.nanoTime() - stuckAtNs >= 0)
         {
             stuckCount++;
             stuckAtNs = System.nanoTime() + STUCK_NS;
-            progress.accept("FAIL no recovery without help: " + String.join(", ", missing) + " missing; the nodes' " +
-                "logs have their threads");
+            progress.accept("FAIL the cluster did not recover " +
+                "unaided: " + String.join(", ", missing) + " missing; thread dumps are in the node logs");
             for (final int node : Machines.NODES)
             {
-                progress.accept(Instance.node(node) + " says " + exchange.describe(node));
+                progress.accept(Instance.node(node) + " status: " + exchange.describe(node));
             }
             // Give the nodes time to write their thread dumps.
             Await.until(WRITTEN_MS, () -> false);

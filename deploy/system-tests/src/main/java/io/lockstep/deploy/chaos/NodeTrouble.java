@@ -125,7 +125,7 @@ final class NodeTrouble extends Trouble
         if (!Await.until(LEADER_WITHIN_MS, () -> Exchange.NO_LEADER != exchange.leader()))
         {
             throw new CommandFailure(
-                "no node leads within " + LEADER_WITHIN_MS / 1000 + " s, before: " + which.words());
+                "no leader within " + LEADER_WITHIN_MS / 1000 + " s, before: " + which.words());
         }
         final int leader = Math.max(0, exchange.leader());
         final List<Integer> followers = new ArrayList<>(NODES);

@@ -47,7 +47,8 @@ final class RecordedCommands
             if (!Await.until(TIMEOUT_MS, () -> pollTo(tail, toSeq)))
             {
                 throw new CommandFailure(
-                    Instance.node(node) + " tells its events to " + tail.eventSeq() + " only, not to " + toSeq);
+                    Instance.node(node) + " served events up to " +
+                        "eventSeq " + tail.eventSeq() + ", expected " + toSeq);
             }
             return tail.checkpoint();
         }

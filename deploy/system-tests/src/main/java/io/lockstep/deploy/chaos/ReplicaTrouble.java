@@ -191,7 +191,7 @@ abstract class ReplicaTrouble extends Trouble
         }
         if (stored.batches(store) < batchesBefore + BATCHES_AS_PROOF)
         {
-            requireWithin(GOES_ON_WITHIN_MS, "settlement has not gone on without " + victim, which);
+            requireWithin(GOES_ON_WITHIN_MS, "settlement has not resumed without " + victim, which);
             return false;
         }
         awaitsProof = false;
@@ -233,7 +233,7 @@ abstract class ReplicaTrouble extends Trouble
         {
             if (!exchange.isRunning(process))
             {
-                throw new CommandFailure(process + " has ended by itself after: " + which.words());
+                throw new CommandFailure(process + " exited unexpectedly after: " + which.words());
             }
         }
         return replicas.isInSync();

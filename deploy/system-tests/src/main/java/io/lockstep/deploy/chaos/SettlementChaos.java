@@ -77,8 +77,8 @@ public final class SettlementChaos
         }
         if (failovers.count() > 0)
         {
-            progress.say("settlement went on " + failovers.count() + " times while a replica was away; " +
-                "ms until it had (median, p99, most): " + failovers);
+            progress.say("settlement resumed " + failovers.count() + " times while a replica was down; failover ms " +
+                "(p50, p99, max): " + failovers);
         }
         progress.say(done + ": " + damage);
         return isWhole;
@@ -100,7 +100,7 @@ public final class SettlementChaos
     {
         if (null != replicas && !Await.until(Await.PATIENCE_MS, replicas::isInSync))
         {
-            throw new CommandFailure("the " + name + " do not get in sync");
+            throw new CommandFailure("the " + name + " did not get in sync");
         }
     }
 
@@ -125,19 +125,19 @@ public final class SettlementChaos
     private boolean compare()
     {
         exchange.up(new TreeSet<>(Set.of(Instance.BRIDGE, Instance.KAFKA, Instance.CASSANDRA)));
-        progress.say("the stores catch up");
+        progress.say("waiting for the stores to catch up");
         final long head = new SystemStatus(instance, exchange.supervisor()).eventSeq();
         final BridgeStatus bridge = new BridgeStatus(instance);
         if (!Await.until(Await.PATIENCE_MS, () -> Arrays.stream(
             bridge.storedSeqs(Store.KAFKA.sink(), Store.DATABASE.sink())).allMatch((seq) -> head > 0 && seq >= head)))
         {
-            throw new CommandFailure("the stores do not catch up with event " + head + ": " +
+            throw new CommandFailure("the stores did not catch up with eventSeq " + head + ": " +
                 new SystemStatus(instance, exchange.supervisor()).hops());
         }
         List<String> lines = verify();
         for (int i = 1; i < MAX_TRIES && Damage.isUnread(lines); i++)
         {
-            progress.say("a store was too busy to be read; once more");
+            progress.say("a store timed out; verifying again");
             lines = verify();
         }
         lines.stream().filter((line) -> line.startsWith("FAIL")).forEach(progress::say);

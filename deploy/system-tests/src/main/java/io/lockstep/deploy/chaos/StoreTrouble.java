@@ -65,7 +65,7 @@ final class StoreTrouble extends Trouble
     {
         if (!exchange.isRunning(store.process()))
         {
-            throw new CommandFailure(store.process() + " has ended by itself after: " + which.words());
+            throw new CommandFailure(store.process() + " exited unexpectedly after: " + which.words());
         }
         return stored.batches(store) > batchesBefore;
     }

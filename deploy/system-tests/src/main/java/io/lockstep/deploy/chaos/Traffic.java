@@ -120,7 +120,7 @@ final class Traffic implements AutoCloseable
         isFinishing = true;
         if (!Await.until(FINISH_TIMEOUT_MS, () -> !thread.isAlive()))
         {
-            throw new CommandFailure("the clients wait for answers that do not come");
+            throw new CommandFailure("timed out waiting for the last responses");
         }
         answerCount();
     }

@@ -130,7 +130,7 @@ public final class Load
 
     private boolean fill(final long durationS)
     {
-        progress.say("the gateway fills its memory of old orders and trades");
+        progress.say("filling the gateway's history of orders and trades");
         final Part part = new Part("sbe", FIRST_ACCOUNT, FILL_RATE,
             Math.max(1, Math.min(FILL_ORDERS / FILL_RATE, durationS / FILL_SHARE)), 0);
         return run("load", part, client(part));
@@ -156,8 +156,8 @@ public final class Load
         {
             throw new UncheckedIOException(ex);
         }
-        progress.say(part.rate + " orders/s over " + part.transport + " for " + part.durationS + " s: half in " +
-            ms(figures, "ack_p50_us") + ", 99 of 100 in " + ms(figures, "ack_p99_us") +
+        progress.say(part.rate + " orders/s over " + part.transport + " for " + part.durationS + " s: p50 " +
+            ms(figures, "ack_p50_us") + ", p99 " + ms(figures, "ack_p99_us") +
             (0 == code ? "" : "; void: " + figures.getProperty("void_reason", "see " + output)));
         return 0 == code;
     }

@@ -62,7 +62,7 @@ public final class Prometheus
         {
             if (!Await.until(Await.PATIENCE_MS, () -> !process.isAlive() || isOpen(port)) || !process.isAlive())
             {
-                throw new CommandFailure(PROGRAM + " does not start; see " + log);
+                throw new CommandFailure(PROGRAM + " failed to start; see " + log);
             }
             return action.apply(URI.create("http://127.0.0.1:" + port));
         }

@@ -144,7 +144,7 @@ class ReplicaTroublesTest
             final Run run = new Run(stores, FaultNumbers.oneOfEach(stores), 1);
             run.exchange.needAllReplicas();
             final String message = assertThrows(CommandFailure.class, run::toEnd).getMessage();
-            assertTrue(message.startsWith("settlement has not gone on without"), message);
+            assertTrue(message.startsWith("settlement has not resumed without"), message);
         }
     }
 
