@@ -1,6 +1,6 @@
 # Finds the Java that the scripts run on. Sourced by lockstep and run.
 
-# Version of a java, such as 17: from the file beside it where there is one, else by running it.
+# Prints the feature version of a java executable, such as 17: from its release file, or else by running it.
 feature_of()
 {
   local release
@@ -23,7 +23,7 @@ find_java()
   done
 }
 
-# Options that keep a newer Java from refusing, or warning of, what the libraries do with memory.
+# Options that keep a newer Java from rejecting or warning about the libraries' use of Unsafe and native access.
 quiet_options_of()
 {
   if [[ "$(feature_of "$1")" -ge 24 ]]; then

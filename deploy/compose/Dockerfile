@@ -1,4 +1,4 @@
-# The image for those who have Docker but no Maven. "mvn package -Ppackages" makes the same one without Docker.
+# Builds the image without a local Maven. "mvn package -Ppackages" builds the same image without Docker.
 FROM maven:3.9.11-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .

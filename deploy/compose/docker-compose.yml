@@ -13,7 +13,7 @@ x-process: &process
 
 x-node: &node
   <<: *process
-  # The heap, and 1 GB for everything else. Which heap how many orders and accounts need: docs/operating/sizing.md.
+  # The heap plus 1 GB. docs/operating/sizing.md relates the heap to orders and accounts.
   mem_limit: ${LOCKSTEP_NODE_MEMORY:-2g}
   environment:
     LOCKSTEP_NODE_HEAP: ${LOCKSTEP_NODE_HEAP:-1g}
@@ -29,7 +29,7 @@ x-node: &node
 services:
   node0:
     <<: *node
-    # Of all services with this image one builds it, or they get into each other's way.
+    # Only one service builds the shared image, because concurrent builds conflict.
     build:
       context: ../..
       dockerfile: deploy/compose/Dockerfile
@@ -58,7 +58,7 @@ services:
   gateway:
     <<: *process
     command: [gateway, /etc/lockstep/gateway.properties]
-    # The heap, and 1 GB for everything else.
+    # The heap plus 1 GB.
     mem_limit: ${LOCKSTEP_GATEWAY_MEMORY:-2g}
     environment:
       LOCKSTEP_GATEWAY_HEAP: ${LOCKSTEP_GATEWAY_HEAP:-1g}
@@ -135,7 +135,7 @@ services:
     restart: unless-stopped
     stop_grace_period: 60s
     command: [--smp, "1", --memory, 1G, --overprovisioned, "1", --developer-mode, "1"]
-    # ScyllaDB leaves 1.5 GiB of its limit to the system, and refuses to start when less than --memory remains.
+    # ScyllaDB reserves 1.5 GiB of this limit for the system, and does not start if less than --memory remains.
     mem_limit: 3g
     networks: [stores]
     volumes:
@@ -147,7 +147,7 @@ services:
       retries: 12
       start_period: 60s
 
-# The nodes reach neither the stores nor the outside; only the gateway's port is published, on this machine alone.
+# The nodes can reach neither the stores nor the internet. Only the gateway's port is published, on loopback.
 networks:
   cluster:
     internal: true

@@ -16,7 +16,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
-    <!-- For the build order alone: the tests start these two from their classpath files. Nothing of them comes along. -->
+    <!-- Only for the build order: the tests start these two from their classpath files. -->
     <dependency>
       <groupId>io.lockstep</groupId><artifactId>deploy-kafka</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

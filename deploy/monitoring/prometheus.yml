@@ -1,4 +1,4 @@
-# For the machines of the page on installing. Put alerts.yml beside this file, and change the names.
+# Scrapes the machines of docs/operating/install.md. Put alerts.yml beside this file, and change the host names.
 global: {scrape_interval: 15s, evaluation_interval: 15s}
 rule_files: [alerts.yml]
 # alerting: {alertmanagers: [{static_configs: [{targets: ['alertmanager:9093']}]}]}

@@ -6,7 +6,7 @@
   <parent><groupId>io.lockstep</groupId><artifactId>deploy</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>package</artifactId>
   <name>Lockstep :: Deploy :: Package</name>
-  <description>One tar.gz with everything that runs; its code puts it together and is not in it</description>
+  <description>The tar.gz of all runnable modules. This module's code assembles it and is not shipped</description>
   <dependencies>
     <!-- Reads the class paths of the modules. -->
     <dependency>

@@ -1,8 +1,8 @@
-# "settings" are lines of the properties files, with the names of docs/reference/configuration.md.
-# Names and ports of the exchange's own processes, their folders and keys are filled in by the chart.
+# "settings" are written to the properties files. docs/reference/configuration.md lists the keys.
+# The chart fills in the host names, ports, directories and key files of the exchange's own processes.
 
-# From where the cluster's machines can pull it. For an upgrade node, bridge and gateway can each have an "image" of
-# their own, see README.md.
+# Must be in a registry that the cluster can pull from. During an upgrade, node, bridge and gateway can each override
+# it with their own "image", see README.md.
 image: lockstep:0.1.0
 # The Secret with the keys, see README.md.
 keys: lockstep-keys
@@ -10,12 +10,12 @@ clusterDomain: cluster.local
 
 node:
   heap: 1g
-  # At least heap, sharedMemory, 0.5 GB and what lies beside the heap: docs/operating/sizing.md, "Memory of the nodes".
+  # At least heap + sharedMemory + off-heap state + 0.5 GB. See docs/operating/sizing.md.
   memory: 3Gi
   sharedMemory: 1Gi
   cpu: 4
   disk: 100Gi
-  # Empty: the cluster's default. Take one whose disks force writes fast.
+  # Empty: the cluster's default. Choose a class with fast fsync.
   storageClass: ""
   nodeSelector: {}
   tolerations: []
@@ -26,7 +26,7 @@ node:
 
 gateway:
   heap: 1g
-  # At least heap, sharedMemory and 0.5 GB. Heap and disk: docs/operating/sizing.md, "Memory of the gateway".
+  # At least heap + sharedMemory + 0.5 GB. For heap and disk, see docs/operating/sizing.md.
   memory: 2Gi
   sharedMemory: 256Mi
   cpu: 2
@@ -42,7 +42,7 @@ gateway:
     cql.contact: scylla:9042
 
 bridge:
-  # A second one waits, and takes over when the first one dies.
+  # A second replica stands by, and takes over if the first fails.
   replicas: 1
   memory: 1536Mi
   sharedMemory: 256Mi
@@ -58,7 +58,7 @@ bridge:
     cql.contact: scylla:9042
     cql.datacenter: datacenter1
     cql.keyspace.replication: "{'class':'NetworkTopologyStrategy','datacenter1':3}"
-    # Before ScyllaDB 2025.4 tablets have no lightweight transactions. The bridge leaves this out where a store rejects it.
+    # Before ScyllaDB 2025.4 tablets have no lightweight transactions. The bridge omits this option if the store rejects it.
     cql.keyspace.options: "AND tablets={'enabled':false}"
     cql.batch.partitions: 1
     # The store's commitlog_sync_period, or longer.

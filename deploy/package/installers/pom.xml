@@ -16,7 +16,7 @@
     <jib.skip>false</jib.skip>
   </properties>
   <dependencies>
-    <!-- For the build order, and for what it says of the base image. -->
+    <!-- For the build order, and for the BaseImage check. -->
     <dependency>
       <groupId>io.lockstep</groupId><artifactId>package</artifactId><version>${project.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -26,7 +26,7 @@
   </dependencies>
   <build>
     <resources>
-      <!-- None: this only makes target/classes, without which there is no image. -->
+      <!-- Copies no files: it only creates target/classes, which Jib requires. -->
       <resource><directory>src/image</directory><excludes><exclude>**</exclude></excludes></resource>
     </resources>
     <plugins>
@@ -137,7 +137,7 @@
                 </paths>
                 <permissions>
                   <permission><file>/opt/lockstep/bin/*</file><mode>755</mode></permission>
-                  <!-- Whatever user the container runs as. -->
+                  <!-- Writable for any user id that the container runs as. -->
                   <permission><file>/var/lib/lockstep</file><mode>777</mode></permission>
                 </permissions>
               </extraDirectories>

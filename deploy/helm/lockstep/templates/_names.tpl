@@ -9,8 +9,8 @@ app.kubernetes.io/name: lockstep
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
-{{- /* Where the pods of a StatefulSet listen: list ROOT PROCESS REPLICAS PORT. The whole name is in a pod's own
-/etc/hosts, so a node that starts knows its new address before the DNS does. */}}
+{{- /* Endpoints of a StatefulSet's pods: list ROOT PROCESS REPLICAS PORT. The fully qualified name is in the pod's own
+/etc/hosts, so a restarted node resolves its new address before DNS is updated. */}}
 {{- define "lockstep.endpoints" -}}
 {{- $root := index . 0 }}
 {{- $set := printf "%s-%s" $root.Release.Name (index . 1) }}

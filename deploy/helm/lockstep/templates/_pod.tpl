@@ -1,5 +1,5 @@
 {{- /* The pod of a process: dict root, process, port, keys (files of the Secret by the names they get).
-A node has no livenessProbe: nothing but its own end, or somebody, stops it. */}}
+A node has no livenessProbe: it stops only if it exits or an operator stops it. */}}
 {{- define "lockstep.pod" -}}
 {{- $values := index .root.Values .process }}
 {{- $labels := include "lockstep.labels" (list .root .process) }}
@@ -8,7 +8,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
   {{- if ne .process "node" }}
   annotations:
-    # New settings start it again. A node reads them when somebody starts it.
+    # Changed settings restart the pod. A node picks them up only when an operator restarts it.
     checksum/settings: {{ toJson $values.settings | sha256sum }}
   {{- end }}
 spec:

@@ -4,7 +4,7 @@ metadata:
   name: {{ .Release.Name }}-gateway
   labels: {{- include "lockstep.labels" (list . "gateway") | nindent 4 }}
 spec:
-  # Each gateway has its own file of API keys, so two behind one Service would know different ones.
+  # Each gateway has its own file of API keys, so two behind one Service would accept different keys.
   replicas: 1
   strategy: {type: Recreate}
   selector:
@@ -21,6 +21,6 @@ metadata:
   name: {{ .Release.Name }}-gateway
   labels: {{- include "lockstep.labels" (list . "gateway") | nindent 4 }}
   annotations:
-    # API keys that were made over HTTP are nowhere else.
+    # API keys created over HTTP are stored only on this volume.
     helm.sh/resource-policy: keep
 spec: {{- include "lockstep.claim" .Values.gateway | nindent 2 }}

@@ -6,7 +6,7 @@ metadata:
   labels: {{- include "lockstep.labels" (list $ $process) | nindent 4 }}
 spec:
   {{- if ne $process "gateway" }}
-  # Only for the names of the pods, which must find each other before they are ready. Aeron goes from pod to pod.
+  # Headless: it only provides the pods' DNS names, which must resolve before they are ready. Aeron connects pod to pod.
   clusterIP: None
   publishNotReadyAddresses: true
   {{- end }}
@@ -15,7 +15,7 @@ spec:
   - {name: http, port: {{ $port }}, targetPort: http}
 ---
 {{- end }}
-# Whoever reaches a node over Aeron can speak in another's name, so UDP comes from the exchange's own pods only.
+# Aeron sessions can be spoofed by any host that reaches a node, so only the exchange's own pods may send UDP.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -6,9 +6,9 @@ metadata:
 spec:
   replicas: 3
   serviceName: {{ .Release.Name }}-node
-  # Each waits for the others.
+  # Start all nodes at once, because each waits for its peers.
   podManagementPolicy: Parallel
-  # An upgrade stops no node by itself.
+  # An upgrade never restarts a node automatically.
   updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {{- include "lockstep.labels" (list . "node") | nindent 6 }}

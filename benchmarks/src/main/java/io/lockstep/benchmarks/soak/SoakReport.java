@@ -27,8 +27,8 @@ public final class SoakReport implements Callable<Integer>
 {
     private static final List<String> DASHBOARDS = List.of("overview", "cluster", "settlement", "gateway", "machine");
     /** The panels of the summary plot, soak.svg. */
-    private static final List<String> ESSENTIAL = List.of("Orders and trades", "Time to the cluster and back",
-        "Events that the stores are behind", "Memory", "Heap in use", "Size of the folders");
+    private static final List<String> ESSENTIAL = List.of("Orders and trades", "Cluster round trip",
+        "Store lag in events", "Memory", "Heap in use", "Directory size");
 
     private static final double MEGABYTE = 1 << 20;
 
