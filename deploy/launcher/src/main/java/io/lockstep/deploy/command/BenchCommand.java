@@ -136,7 +136,7 @@ public final class BenchCommand implements Callable<Integer>
     {
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-" + what));
         final int[] code = {1};
-        new OwnExchange(sources, instance).use(
+        new TemporaryExchange(sources, instance).use(
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), (exchange) ->
             {
                 System.err.println("starting a temporary exchange");

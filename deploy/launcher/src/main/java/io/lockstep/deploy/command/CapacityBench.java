@@ -9,8 +9,8 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
-import io.lockstep.deploy.parts.ClusterSnapshot;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StatusPage;
 import io.lockstep.deploy.process.Await;
@@ -101,7 +101,7 @@ final class CapacityBench implements Callable<Integer>
         requireRange("--orders", orders, 1, 11_999_000);
         requireRange("--accounts", accounts, 1, 3_999_000);
         requireRange("--markets", markets, 1, 4_095);
-        new OwnExchange(sources, instance).use(
+        new TemporaryExchange(sources, instance).use(
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), this::run);
         return 0;
     }
@@ -123,7 +123,7 @@ final class CapacityBench implements Callable<Integer>
         final long filledEventSeq = fill();
         say("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
             orders, accounts, markets, secondsSince(beginNs));
-        require(Await.until(Await.PATIENCE_MS, () -> metric("lockstep_gateway_event_seq") >= filledEventSeq),
+        require(Await.until(Await.TIMEOUT_MS, () -> metric("lockstep_gateway_event_seq") >= filledEventSeq),
             "timed out waiting for the gateway to catch up");
         final Map<String, Object> key = answer(http.signed(
             HttpApi.Key.read(instance.apiKeyFile("admin")), "POST", "/api/v1/admin/api-keys",
@@ -144,7 +144,7 @@ final class CapacityBench implements Callable<Integer>
         if (!isWithoutSnapshot)
         {
             exchange.supervisor().kill(Instance.GATEWAY);
-            new ClusterSnapshot(instance).take(Await.PATIENCE_MS);
+            new SnapshotRequester(instance).take(Await.TIMEOUT_MS);
             DirectoryTree.delete(modelFile);
             restart(exchange);
         }
@@ -222,7 +222,7 @@ final class CapacityBench implements Callable<Integer>
     private void trade(final String phase, final BooleanSupplier isDone)
     {
         final List<Long> durationsNs = new ArrayList<>();
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Await.PATIENCE_MS);
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Await.TIMEOUT_MS);
         while (durationsNs.size() < PROBE_ORDERS || !isDone.getAsBoolean())
         {
             final long beginNs = System.nanoTime();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
     description = "Test each Kafka and CQL feature that the bridge relies on, with the bridge's credentials, in " +
         "temporary topics and tables. Exit code 1 if a check fails, 2 if a store could not be checked.",
     footer = {"", "Example: deploy/lockstep check-stores /etc/lockstep/bridge.properties"})
-public final class CheckStoresCommand extends SettlementTool
+public final class CheckStoresCommand extends BridgeToolCommand
 {
     private static final int EXIT_NOT_CHECKED = 2;
 

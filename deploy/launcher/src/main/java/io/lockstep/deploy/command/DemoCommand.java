@@ -58,7 +58,7 @@ public final class DemoCommand implements Callable<Integer>
         final Instance instance = new Instance(null == dir ? sources.defaultInstanceDir().resolveSibling("demo") : dir);
         if (null != dir && !instance.exists())
         {
-            OwnExchange.requireEmpty(spec, dir);
+            TemporaryExchange.requireEmpty(spec, dir);
         }
         final Checks checks = new Checks(System.out);
         InstanceLock.whileHeld(instance, () ->

@@ -58,7 +58,7 @@ public final class DrillCommand implements Callable<Integer>
         }
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("drill"));
-        final OwnExchange own = new OwnExchange(sources, instance);
+        final TemporaryExchange own = new TemporaryExchange(sources, instance);
         final Progress progress = new Progress(System.out);
         progress.say("starting an exchange from the backup; log: " + own.log());
         return own.use(InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST),

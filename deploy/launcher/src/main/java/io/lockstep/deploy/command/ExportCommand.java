@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         "Examples:",
         "  deploy/lockstep export trades --from 2026-12-01 --to 2026-12-31 --out records",
         "  deploy/lockstep export check records/trades-2026-12-01.csv.proof"})
-public final class ExportCommand extends SettlementTool
+public final class ExportCommand extends BridgeToolCommand
 {
     @Mixin
     private InstanceOption instanceOption;

@@ -164,7 +164,7 @@ final class IdleBench implements Callable<Integer>
                 "--warm-up", "" + warmUpS, "--accounts", "100", "--connections", "1"));
             final int code = Foreground.run("load",
                 new ProcessBuilder(command).redirectOutput(result.toFile()).redirectError(log.toFile()),
-                TimeUnit.SECONDS.toMillis(durationS) + Await.PATIENCE_MS);
+                TimeUnit.SECONDS.toMillis(durationS) + Await.TIMEOUT_MS);
             try (Reader reader = Files.newBufferedReader(result))
             {
                 figures.load(reader);

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = "Write a customer's inclusion proof, which shows that their balances are part of the published " +
         "liabilities. It reveals no other customer's balance.")
-public final class ProveBalanceCommand extends SettlementTool
+public final class ProveBalanceCommand extends BridgeToolCommand
 {
     static final String TOOL = "io.lockstep.settlement.liabilities.LiabilityTool";
 

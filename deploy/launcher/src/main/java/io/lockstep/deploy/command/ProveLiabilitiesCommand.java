@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Build a Merkle sum tree of all balances, in which each customer can verify their own. Publish " +
         "liabilities.json, and keep balances.private.csv secret.")
-public final class ProveLiabilitiesCommand extends SettlementTool
+public final class ProveLiabilitiesCommand extends BridgeToolCommand
 {
     @Mixin
     private InstanceOption instanceOption;

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 public final class SmokeCommand implements Callable<Integer>
 {
     /** Shorter than the default: after a deployment the operator wants a prompt failure report. */
-    private static final long PATIENCE_MS = TimeUnit.MINUTES.toMillis(2);
+    private static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(2);
 
     @Mixin
     private InstanceOption instanceOption;
@@ -64,7 +64,7 @@ public final class SmokeCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        final Checks checks = new Checks(System.out, PATIENCE_MS);
+        final Checks checks = new Checks(System.out, TIMEOUT_MS);
         new Smoke(checks, null == elsewhere ? here() :
             new Machines(elsewhere.gateway, elsewhere.processes, elsewhere.keys)).run();
         return checks.summary() ? 0 : 1;

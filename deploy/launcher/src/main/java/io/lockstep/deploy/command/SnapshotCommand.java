@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command;
 
-import io.lockstep.deploy.parts.ClusterSnapshot;
+import io.lockstep.deploy.parts.SnapshotRequester;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -37,7 +37,7 @@ public final class SnapshotCommand implements Callable<Integer>
     public Integer call()
     {
         final long logPosition =
-            new ClusterSnapshot(instanceOption.instance()).take(TimeUnit.SECONDS.toMillis(timeoutSeconds));
+            new SnapshotRequester(instanceOption.instance()).take(TimeUnit.SECONDS.toMillis(timeoutSeconds));
         spec.commandLine().getOut().println("every node has a new snapshot, the oldest at log position " + logPosition);
         return 0;
     }

@@ -72,12 +72,12 @@ public final class TopicCommand implements Callable<Integer>
     {
         final StringBuilder line = new StringBuilder();
         line.append(record.partition()).append('/').append(record.offset());
-        line.append("  key=").append(ValueText.of(record.key()));
+        line.append("  key=").append(RecordFormatter.of(record.key()));
         for (final Header header : record.headers())
         {
-            line.append("  ").append(header.key()).append('=').append(ValueText.of(header.value()));
+            line.append("  ").append(header.key()).append('=').append(RecordFormatter.of(header.value()));
         }
-        line.append("  ").append(ValueText.ofPayload(record.value()));
+        line.append("  ").append(RecordFormatter.ofPayload(record.value()));
         out.println(line);
     }
 }

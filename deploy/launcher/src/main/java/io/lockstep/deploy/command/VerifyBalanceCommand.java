@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = "Verify an inclusion proof from prove-balance. It needs only the file and the published root, not " +
         "a running exchange.")
-public final class VerifyBalanceCommand extends SettlementTool
+public final class VerifyBalanceCommand extends BridgeToolCommand
 {
     @Parameters(paramLabel = "FILE", description = "The customer's inclusion proof.")
     private Path file;

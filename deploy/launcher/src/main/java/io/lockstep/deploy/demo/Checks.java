@@ -2,7 +2,7 @@ package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.deploy.process.StillWaiting;
+import io.lockstep.deploy.process.WaitReporter;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Objects;
@@ -32,7 +32,7 @@ public final class Checks
 
     public Checks(final PrintStream out)
     {
-        this(out, Await.PATIENCE_MS);
+        this(out, Await.TIMEOUT_MS);
     }
 
     /** @param patienceMs timeout of {@link #eventually}. */
@@ -90,7 +90,7 @@ public final class Checks
     {
         final long fromNs = System.nanoTime();
         final String[] last = {""};
-        final StillWaiting waiting = new StillWaiting(this::note);
+        final WaitReporter waiting = new WaitReporter(this::note);
         final boolean held = Await.until(patienceMs, () ->
         {
             last[0] = problem.get();

@@ -2,9 +2,9 @@ package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.BlockingClient;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.ClusterSnapshot;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -133,14 +133,14 @@ final class FailureSteps
             new ExchangeParts(SourceTree.find(), world.instance()).verifyCommand())
             .directory(world.instance().dir().toFile())
             .redirectErrorStream(true)
-            .redirectOutput(log.toFile()), Await.PATIENCE_MS);
+            .redirectOutput(log.toFile()), Await.TIMEOUT_MS);
         checks.equal("exit code of verify", 0, code);
         LogTail.lastLines(log, 12).forEach(checks::note);
     }
 
     void stopAndStartEverything()
     {
-        final long snapshot = new ClusterSnapshot(world.instance()).take(Await.PATIENCE_MS);
+        final long snapshot = new SnapshotRequester(world.instance()).take(Await.TIMEOUT_MS);
         checks.that("every node has a snapshot at log position " + snapshot, snapshot > 0, "");
         checks.that("everything stopped by itself", world.exchange().down(), "a process had to be killed");
         world.exchange().up(new TreeSet<>(world.instance().processNames()));

@@ -118,7 +118,7 @@ final class Market
         final long accountId, final String clientOrderId, final String side, final String quantity, final String price)
     {
         final Reply[] reply = new Reply[1];
-        Await.until(Await.PATIENCE_MS, () ->
+        Await.until(Await.TIMEOUT_MS, () ->
         {
             reply[0] = limit(accountId, clientOrderId, side, quantity, price);
             return 0 != reply[0].code() && 500 > reply[0].code();

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.instance;
 
 import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.deploy.process.FrontScript;
-import io.lockstep.deploy.process.ShellWord;
+import io.lockstep.deploy.process.LauncherScript;
+import io.lockstep.deploy.process.ShellQuoter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ public final class Instance
     public Instance(final Path dir)
     {
         this.dir = dir.toAbsolutePath().normalize();
-        this.dirOption = " --dir " + ShellWord.of(this.dir.toString());
+        this.dirOption = " --dir " + ShellQuoter.of(this.dir.toString());
     }
 
     private Instance(final Instance other, final String dirOption)
@@ -81,7 +81,7 @@ public final class Instance
     /** A shell command line that runs the given launcher command, with its arguments, on this instance. */
     public String command(final String command)
     {
-        return FrontScript.command() + " " + command + dirOption;
+        return LauncherScript.command() + " " + command + dirOption;
     }
 
     /** Whether an instance has been set up in the directory. */

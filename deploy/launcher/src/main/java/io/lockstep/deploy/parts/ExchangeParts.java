@@ -35,13 +35,13 @@ public final class ExchangeParts
 
     private final SourceTree sources;
     private final Instance instance;
-    private final ClassArchives archives;
+    private final CdsArchives archives;
 
     public ExchangeParts(final SourceTree sources, final Instance instance)
     {
         this.sources = sources;
         this.instance = instance;
-        this.archives = Cache.archives(sources, instance);
+        this.archives = SharedCache.archives(sources, instance);
     }
 
     /** @param hasStores whether the stores also run on this machine. */
@@ -94,7 +94,7 @@ public final class ExchangeParts
             // With a small young generation, in-flight batches are promoted and cause full collections.
             .options("-Xms384m", "-Xmn192m")
             .options(options)
-            .classesFrom(archives, Instance.BRIDGE, ClassArchives.hasTimeToWrite())
+            .classesFrom(archives, Instance.BRIDGE, CdsArchives.hasTimeToWrite())
             .main(classpath("settlement-bridge"), "io.lockstep.settlement.SettlementBridge", bridgeConfig().toString());
         return spec(Instance.BRIDGE, command, LOOPBACK, settings.ports().bridge(), () ->
             TextFile.writeProperties(
@@ -216,7 +216,7 @@ public final class ExchangeParts
 
     private List<Path> classpath(final String module)
     {
-        return RuntimeJars.copy(Cache.jars(sources, instance), sources.processClasspath(module));
+        return JarCache.copy(SharedCache.jars(sources, instance), sources.processClasspath(module));
     }
 
     private JavaCommand java(final String process)

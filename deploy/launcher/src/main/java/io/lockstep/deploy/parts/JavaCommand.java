@@ -24,7 +24,7 @@ final class JavaCommand
     private final List<String> options = new ArrayList<>();
     private final Path java;
     private final Instance instance;
-    private ClassArchives archives;
+    private CdsArchives archives;
     private String archiveKind;
     private boolean writesArchive;
 
@@ -83,7 +83,7 @@ final class JavaCommand
      *
      * @param writes whether this process creates the archive if it is missing.
      */
-    JavaCommand classesFrom(final ClassArchives from, final String kind, final boolean writes)
+    JavaCommand classesFrom(final CdsArchives from, final String kind, final boolean writes)
     {
         archives = from;
         archiveKind = kind;

@@ -27,7 +27,7 @@ final class KafkaReadiness implements Readiness
         {
             return "port " + port + " is closed";
         }
-        try (Admin admin = KafkaLogon.admin(instance, host + ":" + port, StoreUser.OPERATOR))
+        try (Admin admin = KafkaSecurity.admin(instance, host + ":" + port, StoreUser.OPERATOR))
         {
             return admin.describeCluster().nodes().get().isEmpty() ? "no broker is registered" : "";
         }

@@ -174,9 +174,9 @@ public final class LocalExchange
             // The bridge may start before the stores: it retries them, and journals the nodes' events meanwhile.
             bridge.forEach(this::start);
             stores.forEach(this::start);
-            supervisor.awaitReady(market, Await.PATIENCE_MS);
-            supervisor.awaitReady(stores, Await.PATIENCE_MS);
-            supervisor.awaitReady(bridge, Await.PATIENCE_MS);
+            supervisor.awaitReady(market, Await.TIMEOUT_MS);
+            supervisor.awaitReady(stores, Await.TIMEOUT_MS);
+            supervisor.awaitReady(bridge, Await.TIMEOUT_MS);
         }
         catch (final RuntimeException ex)
         {
@@ -190,12 +190,12 @@ public final class LocalExchange
     {
         nodes.forEach(this::start);
         gateway.forEach(this::start);
-        supervisor.awaitReady(nodes, Await.PATIENCE_MS);
+        supervisor.awaitReady(nodes, Await.TIMEOUT_MS);
         if (!nodes.isEmpty())
         {
             ensureGenesis();
         }
-        supervisor.awaitReady(gateway, Await.PATIENCE_MS);
+        supervisor.awaitReady(gateway, Await.TIMEOUT_MS);
         if (!gateway.isEmpty())
         {
             progress.say("orders can be sent to http://127.0.0.1:" + instance.settings().ports().gateway());
@@ -214,8 +214,8 @@ public final class LocalExchange
         final boolean hasStores = isStartingStores || supervisor.livePid(Instance.BRIDGE).isPresent();
         return switch (StoreLayout.storeOf(name))
         {
-            case Instance.CASSANDRA -> new CassandraPart(sources, instance, System.getenv()).spec(replica);
-            case Instance.KAFKA -> new KafkaPart(sources, instance).spec(replica);
+            case Instance.CASSANDRA -> new CassandraSpecFactory(sources, instance, System.getenv()).spec(replica);
+            case Instance.KAFKA -> new KafkaSpecFactory(sources, instance).spec(replica);
             case Instance.BRIDGE -> parts.bridge();
             case Instance.GATEWAY -> parts.gateway(gatewayOptions);
             case Instance.MARKET -> parts.market();
@@ -292,7 +292,7 @@ public final class LocalExchange
         }
         if (clean)
         {
-            Cache.archives(sources, instance).keep();
+            SharedCache.archives(sources, instance).keep();
         }
         removeTraces();
         return clean;
@@ -339,7 +339,7 @@ public final class LocalExchange
     {
         final long pid = supervisor.livePid(process).orElseThrow(
             () -> new CommandFailure(process + " has exited; see " + instance.log(process)));
-        if (0 != Foreground.run("kill", new ProcessBuilder("kill", signal, Long.toString(pid)), Await.PATIENCE_MS))
+        if (0 != Foreground.run("kill", new ProcessBuilder("kill", signal, Long.toString(pid)), Await.TIMEOUT_MS))
         {
             throw new CommandFailure("kill " + signal + " " + pid + " failed");
         }
@@ -364,10 +364,10 @@ public final class LocalExchange
     public void keepClasses(final Set<String> names)
     {
         final Set<String> writing = names.stream().filter((name) ->
-            spec(name).command().stream().anyMatch((option) -> option.startsWith(ClassArchives.WRITE_OPTION)))
+            spec(name).command().stream().anyMatch((option) -> option.startsWith(CdsArchives.WRITE_OPTION)))
             .collect(Collectors.toSet());
         writing.forEach((name) -> supervisor.stop(name, STOP_TIMEOUT_MS));
-        Cache.archives(sources, instance).keep();
+        SharedCache.archives(sources, instance).keep();
         up(writing);
     }
 
@@ -383,7 +383,7 @@ public final class LocalExchange
         requireFreePorts(List.of(Instance.node(node)));
         try
         {
-            supervisor.awaitReady(List.of(start(spec(Instance.node(node)))), Await.PATIENCE_MS);
+            supervisor.awaitReady(List.of(start(spec(Instance.node(node)))), Await.TIMEOUT_MS);
         }
         catch (final RuntimeException ex)
         {

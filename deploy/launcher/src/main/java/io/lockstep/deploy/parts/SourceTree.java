@@ -25,8 +25,8 @@ public final class SourceTree
 
     public SourceTree(final Path root)
     {
-        jars = UnpackedPackage.isAt(root) ? new UnpackedPackage(root) : new Checkout(root);
-        monitoring = (UnpackedPackage.isAt(root) ? root : root.resolve("deploy")).resolve("monitoring");
+        jars = PackageJars.isAt(root) ? new PackageJars(root) : new CheckoutJars(root);
+        monitoring = (PackageJars.isAt(root) ? root : root.resolve("deploy")).resolve("monitoring");
         final String named = System.getProperty(FILES);
         final boolean isOwnFolder = null == named;
         instances = isOwnFolder ? root.resolve("deploy").resolve("target") : Path.of(named);
@@ -42,7 +42,7 @@ public final class SourceTree
         Path candidate = Path.of(null == home ? "" : home).toAbsolutePath().normalize();
         while (null != candidate)
         {
-            if (UnpackedPackage.isAt(candidate) || Files.exists(candidate.resolve("deploy").resolve("lockstep")))
+            if (PackageJars.isAt(candidate) || Files.exists(candidate.resolve("deploy").resolve("lockstep")))
             {
                 return new SourceTree(candidate);
             }

@@ -11,7 +11,7 @@ public final class Await
      * Generous timeout for events that are certain to happen, even on a busy machine. Callers print the reason for a
      * long wait, so that the user can give up earlier.
      */
-    public static final long PATIENCE_MS = TimeUnit.MINUTES.toMillis(10);
+    public static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
 
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);

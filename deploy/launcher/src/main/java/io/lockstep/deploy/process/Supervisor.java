@@ -128,7 +128,7 @@ public final class Supervisor
     {
         final List<ProcessSpec> pending = new ArrayList<>(specs);
         final Map<String, String> reasons = new LinkedHashMap<>();
-        final StillWaiting waiting = new StillWaiting(progress::say);
+        final WaitReporter waiting = new WaitReporter(progress::say);
         final Map<String, Long> retryAtMs = new LinkedHashMap<>();
         final Map<String, Integer> restarted = new LinkedHashMap<>();
         final long beginMs = nowMs();
@@ -264,7 +264,7 @@ public final class Supervisor
     public boolean awaitStopped(final String name, final long timeoutMs)
     {
         final PidFile pidFile = pidFile(name);
-        final StillWaiting waiting = new StillWaiting(progress::say);
+        final WaitReporter waiting = new WaitReporter(progress::say);
         final boolean clean = Await.until(timeoutMs, () ->
         {
             waiting.on(() -> name + " to exit");

@@ -29,7 +29,7 @@ final class InterruptedExchange
     public static void main(final String[] args)
     {
         final Instance instance = new Instance(Path.of(args[0]));
-        final boolean isWell = new OwnExchange(SourceTree.find(), instance).use(
+        final boolean isWell = new TemporaryExchange(SourceTree.find(), instance).use(
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST),
             (exchange) -> act(instance, exchange, args[1], Path.of(args[2])));
         System.exit(isWell ? 0 : 1);

@@ -90,7 +90,7 @@ class ConfigurationTest
     @Test
     void shouldLetKafkaCreateNoTopicByItself() throws IOException
     {
-        final Properties kafka = load(KafkaPart.render(settings, 1, Path.of("/srv/exchange/data/kafka")));
+        final Properties kafka = load(KafkaSpecFactory.render(settings, 1, Path.of("/srv/exchange/data/kafka")));
         assertEquals("false", kafka.getProperty("auto.create.topics.enable"));
         assertEquals("PLAINTEXT://127.0.0.1:9093,CONTROLLER://127.0.0.1:9094", kafka.getProperty("listeners"));
         assertEquals("/srv/exchange/data/kafka", kafka.getProperty("log.dirs"));
@@ -103,13 +103,14 @@ class ConfigurationTest
         assertEquals(List.of("cassandra", "cassandra2", "cassandra3", "kafka", "kafka2", "kafka3"),
             three.stores().processes());
 
-        final Properties kafka = load(KafkaPart.render(three, StoreLayout.replicaOf("kafka2"), Path.of("/srv/k")));
+        final Properties kafka =
+            load(KafkaSpecFactory.render(three, StoreLayout.replicaOf("kafka2"), Path.of("/srv/k")));
         assertEquals("SASL_PLAINTEXT://127.0.0.2:9093,CONTROLLER://127.0.0.2:9094", kafka.getProperty("listeners"));
         assertEquals(
             "1@127.0.0.1:9094,2@127.0.0.2:9094,3@127.0.0.3:9094", kafka.getProperty("controller.quorum.voters"));
         assertEquals("3", kafka.getProperty("transaction.state.log.replication.factor"));
 
-        final Map<String, Object> yaml = new Yaml().load(CassandraPart.renderYaml(three, 3));
+        final Map<String, Object> yaml = new Yaml().load(CassandraSpecFactory.renderYaml(three, 3));
         assertEquals("127.0.0.3", yaml.get("listen_address"));
         assertEquals("127.0.0.3", yaml.get("rpc_address"));
         assertEquals("CassandraAuthorizer", yaml.get("authorizer"));

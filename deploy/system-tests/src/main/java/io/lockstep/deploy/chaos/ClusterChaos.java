@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class ClusterChaos
 {
-    private static final long LOOK_INTERVAL_MS = 100;
+    private static final long POLL_INTERVAL_MS = 100;
     /** Faults between two comparisons, which bounds the history's memory. */
     private static final int FAULTS_A_CHECK = 25;
     /** Kept short, because the kernel writes dirty pages back after a few seconds even without fsync. */
@@ -33,23 +33,24 @@ public final class ClusterChaos
     private final Progress progress;
     private final Random random;
     private final String reason;
-    /** Null without {@link Isolation}, when only process faults are possible. */
-    private final Machines machines;
+    /** Null without {@link NamespaceIsolation}, when only process faults are possible. */
+    private final VirtualHosts machines;
     private final FaultCounts done = new FaultCounts();
-    private final Outages outages = new Outages();
-    private final NodeComparison comparison;
+    private final OutageRecorder outages = new OutageRecorder();
+    private final ConsistencyChecker comparison;
     private Discrepancies found = Discrepancies.NONE;
     private long commandCount;
     private long answerCount;
     private int checkCount;
     private int stuckCount;
-    private int refusedCount;
+    private int failedStartCount;
     private int harmlessCount;
 
     /**
      * @param instance must be set up and stopped.
      * @param seed determines the faults.
-     * @param reason why this process is not under {@link Isolation}, which limits it to process faults; empty if it is.
+     * @param reason why this process is not under {@link NamespaceIsolation}, which limits it to process faults;
+     *     empty if it is.
      */
     public ClusterChaos(
         final Instance instance, final LocalExchange exchange, final Progress progress, final long seed,
@@ -59,15 +60,15 @@ public final class ClusterChaos
         this.exchange = exchange;
         this.progress = progress;
         this.random = new Random(seed);
-        comparison = new NodeComparison(instance, progress::say);
+        comparison = new ConsistencyChecker(instance, progress::say);
         this.reason = reason;
-        machines = reason.isEmpty() ? new Machines(instance) : null;
+        machines = reason.isEmpty() ? new VirtualHosts(instance) : null;
     }
 
     /** The address prefix of isolated nodes, for {@link io.lockstep.deploy.instance.PortLayout#inSubnet}. */
     public static String subnet()
     {
-        return Machines.SUBNET;
+        return VirtualHosts.SUBNET;
     }
 
     /**
@@ -76,9 +77,9 @@ public final class ClusterChaos
      * @param deadline {@link System#nanoTime()} after which no new fault starts.
      * @return true if there were no discrepancies and the cluster always recovered unaided.
      */
-    public boolean run(final ClusterFaults faults, final long deadline)
+    public boolean run(final ClusterFaultPlan faults, final long deadline)
     {
-        final Set<Fault> missing = Machines.missing(null != machines);
+        final Set<Fault> missing = VirtualHosts.missing(null != machines);
         final List<Fault> all = faults.without(missing).shuffled(random);
         final List<Fault> ofClocks = all.stream().filter((fault) -> Fault.CLOCK_SET == fault).toList();
         start();
@@ -86,12 +87,12 @@ public final class ClusterChaos
         if (!ofClocks.isEmpty())
         {
             exchange.startNodesBy(machines::starterWithClock);
-            Machines.NODES.forEach((node) -> exchange.killNode(node));
+            VirtualHosts.NODES.forEach((node) -> exchange.killNode(node));
             startNodes();
             run(ofClocks, deadline);
         }
         progress.say("ms without a response (p50, p99, max): " + outages);
-        progress.say("with corrupt files, nodes failed to start " + refusedCount +
+        progress.say("with corrupt files, nodes failed to start " + failedStartCount +
             " times, and agreed with the others " + harmlessCount + " times");
         progress.say(done + "; " + commandCount + " commands, " + answerCount + " answered: " + found +
             (found.isNone() ? ", state of all nodes equal" : "") + ", failures to recover unaided " + stuckCount +
@@ -103,15 +104,15 @@ public final class ClusterChaos
     {
         return missing.isEmpty() ? "" : ". Left out: " +
             missing.stream().map(Fault::words).collect(Collectors.joining(", ")) + "; that " +
-            (reason.isEmpty() ? "needs " + String.join(", ", Machines.missingPrograms()) : reason);
+            (reason.isEmpty() ? "needs " + String.join(", ", VirtualHosts.missingPrograms()) : reason);
     }
 
     private void run(final List<Fault> faults, final long deadline)
     {
         for (int i = 0; i < faults.size() && found.isNone() && System.nanoTime() - deadline < 0; i += FAULTS_A_CHECK)
         {
-            final History history = new History("c" + checkCount++);
-            try (Traffic traffic = new Traffic(instance, history, new Random(random.nextLong())))
+            final CommandHistory history = new CommandHistory("c" + checkCount++);
+            try (TrafficGenerator traffic = new TrafficGenerator(instance, history, new Random(random.nextLong())))
             {
                 fail(faults.subList(i, Math.min(faults.size(), i + FAULTS_A_CHECK)), traffic, deadline);
                 traffic.finish();
@@ -128,7 +129,7 @@ public final class ClusterChaos
         if (null != machines)
         {
             machines.connect();
-            final Set<Fault> missing = Machines.missing(true);
+            final Set<Fault> missing = VirtualHosts.missing(true);
             if (!missing.contains(Fault.DISK_FULL))
             {
                 machines.addDisks();
@@ -145,39 +146,39 @@ public final class ClusterChaos
 
     private void startNodes()
     {
-        exchange.up(new TreeSet<>(Machines.NODES.stream().map(Instance::node).toList()));
+        exchange.up(new TreeSet<>(VirtualHosts.NODES.stream().map(Instance::node).toList()));
     }
 
-    private void fail(final List<Fault> faults, final Traffic traffic, final long deadline)
+    private void fail(final List<Fault> faults, final TrafficGenerator traffic, final long deadline)
     {
-        final RunningExchange nodes = new RunningExchange(instance, exchange, progress::say);
+        final LocalExchangeControl nodes = new LocalExchangeControl(instance, exchange, progress::say);
         final Consumer<Fault> onDone = (fault) ->
         {
             done.add(fault);
             progress.say(done.total() + ": " + fault.words() + ", no response " +
                 "for " + traffic.longestSilenceMs() + " ms");
         };
-        final NodeTrouble ofNodes = new NodeTrouble(
+        final NodeFaultInjector ofNodes = new NodeFaultInjector(
             nodes, machines, traffic, outages, random, onDone, progress::say);
-        ofNodes.expect(faults.stream().filter((fault) -> Fault.FILE_DAMAGED != fault).toList());
+        ofNodes.enqueue(faults.stream().filter((fault) -> Fault.FILE_DAMAGED != fault).toList());
         fail(ofNodes, deadline);
-        final FileTrouble ofFiles = new FileTrouble(nodes, traffic, random, onDone, progress::say);
-        ofFiles.expect(faults.stream().filter((fault) -> Fault.FILE_DAMAGED == fault).toList());
+        final FileFaultInjector ofFiles = new FileFaultInjector(nodes, traffic, random, onDone, progress::say);
+        ofFiles.enqueue(faults.stream().filter((fault) -> Fault.FILE_DAMAGED == fault).toList());
         fail(ofFiles, deadline);
         stuckCount += ofNodes.stuckCount() + ofFiles.stuckCount();
-        refusedCount += ofFiles.refusedCount();
+        failedStartCount += ofFiles.failedStartCount();
         harmlessCount += ofFiles.harmlessCount();
     }
 
-    private static void fail(final Trouble trouble, final long deadline)
+    private static void fail(final FaultInjector injector, final long deadline)
     {
-        while (trouble.step(TimeUnit.NANOSECONDS.toMillis(System.nanoTime())))
+        while (injector.step(TimeUnit.NANOSECONDS.toMillis(System.nanoTime())))
         {
             if (System.nanoTime() - deadline >= 0)
             {
-                trouble.calmDown();
+                injector.cancelPending();
             }
-            Await.until(LOOK_INTERVAL_MS, () -> false);
+            Await.until(POLL_INTERVAL_MS, () -> false);
         }
     }
 
@@ -191,30 +192,30 @@ public final class ClusterChaos
      */
     public boolean runControl(final int cuts, final long deadline)
     {
-        if (Machines.missing(null != machines).contains(Fault.POWER_CUT))
+        if (VirtualHosts.missing(null != machines).contains(Fault.POWER_CUT))
         {
             return true;
         }
-        final RunningExchange nodes = new RunningExchange(instance, exchange, progress::say);
+        final LocalExchangeControl nodes = new LocalExchangeControl(instance, exchange, progress::say);
         start();
         int lossCount = 0;
         int count = 0;
         while (count < cuts && System.nanoTime() - deadline < 0)
         {
-            final History history = new History("f" + count++);
-            try (Traffic traffic = new Traffic(instance, history, new Random(random.nextLong())))
+            final CommandHistory history = new CommandHistory("f" + count++);
+            try (TrafficGenerator traffic = new TrafficGenerator(instance, history, new Random(random.nextLong())))
             {
                 Await.until(LEAST_TRAFFIC_MS + random.nextInt(LEAST_TRAFFIC_MS), () -> false);
                 traffic.answerCount();
-                Machines.NODES.forEach((node) -> nodes.kill(Instance.node(node)));
+                VirtualHosts.NODES.forEach((node) -> nodes.kill(Instance.node(node)));
             }
-            Machines.NODES.forEach(machines::cutPower);
+            VirtualHosts.NODES.forEach(machines::cutPower);
             final String loss = loss(nodes, history);
             lossCount += loss.isEmpty() ? 0 : 1;
             progress.say("control " + count + ": of " + history.answeredCount() + " acknowledged commands, lost: " +
                 (loss.isEmpty() ? "none" : loss));
-            Machines.NODES.forEach((node) -> nodes.kill(Instance.node(node)));
-            Machines.NODES.forEach(nodes::erase);
+            VirtualHosts.NODES.forEach((node) -> nodes.kill(Instance.node(node)));
+            VirtualHosts.NODES.forEach(nodes::erase);
             startNodes();
             ClusterMarket.create(instance);
         }
@@ -224,13 +225,14 @@ public final class ClusterChaos
     }
 
     /** Describes the lost commands; empty if there are none. */
-    private String loss(final RunningExchange nodes, final History history)
+    private String loss(final LocalExchangeControl nodes, final CommandHistory history)
     {
         for (int i = 0; i < STARTS; i++)
         {
-            Machines.NODES.stream().map(Instance::node).filter((node) -> !nodes.isRunning(node)).forEach(nodes::start);
+            VirtualHosts.NODES.stream().map(Instance::node).filter((node) -> !nodes.isRunning(node))
+                .forEach(nodes::start);
             Await.until(BACK_WITHIN_MS, () -> areBack(nodes) ||
-                !Machines.NODES.stream().map(Instance::node).allMatch(nodes::isRunning));
+                !VirtualHosts.NODES.stream().map(Instance::node).allMatch(nodes::isRunning));
         }
         if (!areBack(nodes))
         {
@@ -238,7 +240,7 @@ public final class ClusterChaos
         }
         try
         {
-            final Discrepancies discrepancies = new NodeComparison(instance, ClusterChaos::ignore).compare(history);
+            final Discrepancies discrepancies = new ConsistencyChecker(instance, ClusterChaos::ignore).compare(history);
             return 0 == discrepancies.lost() ? "" : Long.toString(discrepancies.lost());
         }
         catch (final CommandFailure ex)
@@ -247,9 +249,9 @@ public final class ClusterChaos
         }
     }
 
-    private static boolean areBack(final RunningExchange nodes)
+    private static boolean areBack(final LocalExchangeControl nodes)
     {
-        return Machines.NODES.stream().allMatch(nodes::isNodeReady) && Exchange.NO_LEADER != nodes.leader();
+        return VirtualHosts.NODES.stream().allMatch(nodes::isNodeReady) && ExchangeControl.NO_LEADER != nodes.leader();
     }
 
     private static void ignore(final String line)

@@ -1,13 +1,13 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.deploy.command.ChaosCommand.ClusterOptions;
 import io.lockstep.deploy.command.ChaosCommand;
-import io.lockstep.deploy.command.OwnExchange;
+import io.lockstep.deploy.command.ChaosCommand.ClusterOptions;
+import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
-import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.PidFile;
@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/** Executes {@code chaos cluster}, under {@link Isolation} if possible. The launcher loads it by name. */
+/** Executes {@code chaos cluster}, under {@link NamespaceIsolation} if possible. The launcher loads it by name. */
 public final class ClusterChaosRunner implements IntSupplier
 {
     private static final int CONTROL_POWER_CUTS = 20;
@@ -39,30 +39,30 @@ public final class ClusterChaosRunner implements IntSupplier
     @Override
     public int getAsInt()
     {
-        final ClusterFaults faults = faults();
+        final ClusterFaultPlan faults = faults();
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(
             Objects.requireNonNullElse(options.dir(), sources.defaultInstanceDir().resolveSibling("chaos-cluster")));
         final PidFile mark = new PidFile(instance.dir().resolve("unfinished"));
         if (null != options.dir() && !mark.exists())
         {
-            OwnExchange.requireEmpty(spec, options.dir());
+            TemporaryExchange.requireEmpty(spec, options.dir());
         }
-        final String reason = options.isIsolated() ? "" : Isolation.reasonMissing();
+        final String reason = options.isIsolated() ? "" : NamespaceIsolation.reasonMissing();
         if (!options.isIsolated() && reason.isEmpty())
         {
             return rerunIsolated(faults);
         }
         if (options.isIsolated())
         {
-            Isolation.endWithCaller();
+            NamespaceIsolation.endWithCaller();
             if (mark.exists())
             {
                 // A previous run was killed. Its processes died with it, so its files can be deleted.
                 InstanceLock.whileHeld(instance, () -> deleted(instance.dir()));
             }
         }
-        final OwnExchange own = new OwnExchange(sources, instance);
+        final TemporaryExchange own = new TemporaryExchange(sources, instance);
         final long seed = null == options.seed() ? System.nanoTime() & Integer.MAX_VALUE : options.seed();
         final Progress progress = new Progress(System.out);
         progress.say("seed " + seed);
@@ -76,13 +76,13 @@ public final class ClusterChaosRunner implements IntSupplier
         return 1;
     }
 
-    private int rerunIsolated(final ClusterFaults faults)
+    private int rerunIsolated(final ClusterFaultPlan faults)
     {
         final List<String> arguments = new ArrayList<>(spec.root().commandLine().getParseResult().originalArgs());
         arguments.add(ChaosCommand.ISOLATED);
-        final int code = Isolation.run(arguments);
+        final int code = NamespaceIsolation.run(arguments);
         arguments.add(ChaosCommand.CONTROL);
-        return 0 == code && !options.isShort() && faults.cutPower() ? Isolation.run(arguments) : code;
+        return 0 == code && !options.isShort() && faults.cutPower() ? NamespaceIsolation.run(arguments) : code;
     }
 
     private InstanceSettings settings()
@@ -93,7 +93,7 @@ public final class ClusterChaosRunner implements IntSupplier
             options.isControl() ? Profile.FAST : Profile.DURABLE);
     }
 
-    private boolean run(final ClusterChaos chaos, final ClusterFaults faults, final PidFile mark)
+    private boolean run(final ClusterChaos chaos, final ClusterFaultPlan faults, final PidFile mark)
     {
         final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(options.minutes());
         mark.write(ProcessHandle.current().pid());
@@ -108,11 +108,12 @@ public final class ClusterChaosRunner implements IntSupplier
         }
     }
 
-    private ClusterFaults faults()
+    private ClusterFaultPlan faults()
     {
         try
         {
-            return null == options.only() ? ClusterFaults.of(options.isShort()) : ClusterFaults.only(options.only());
+            return null == options.only() ? ClusterFaultPlan.of(options.isShort()) :
+                ClusterFaultPlan.only(options.only());
         }
         catch (final IllegalArgumentException ex)
         {

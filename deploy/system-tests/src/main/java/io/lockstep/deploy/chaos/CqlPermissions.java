@@ -31,11 +31,11 @@ final class CqlPermissions
     static void grant(final Instance instance)
     {
         final int port = instance.settings().ports().cql();
-        try (CqlSession session = StoreCall.retried("log on to Cassandra", () ->
+        try (CqlSession session = StoreRetrier.retried("log on to Cassandra", () ->
             CqlSessions.open(port, DEFAULT_SUPERUSER, DEFAULT_SUPERUSER)))
         {
             // A node that has not yet discovered its peers would consider itself the only replica.
-            StoreCall.retried("reach all CQL nodes", () -> requireRing(session, instance));
+            StoreRetrier.retried("reach all CQL nodes", () -> requireRing(session, instance));
             for (final String statement : List.of(
                 "CREATE KEYSPACE IF NOT EXISTS " + KEYSPACE + " WITH replication = " + replication(instance),
                 role(StoreUser.BRIDGE, instance),
@@ -45,7 +45,7 @@ final class CqlPermissions
                 "ALTER ROLE " + DEFAULT_SUPERUSER + " WITH PASSWORD = '" + StoreUser.SUPERUSER.password(instance) +
                     "'"))
             {
-                StoreCall.retried("set up Cassandra's roles", () -> session.execute(statement));
+                StoreRetrier.retried("set up Cassandra's roles", () -> session.execute(statement));
             }
         }
     }

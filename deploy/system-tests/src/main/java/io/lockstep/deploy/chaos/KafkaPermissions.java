@@ -3,7 +3,7 @@ package io.lockstep.deploy.chaos;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.StoreUser;
-import io.lockstep.deploy.parts.KafkaLogon;
+import io.lockstep.deploy.parts.KafkaSecurity;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -46,15 +46,15 @@ final class KafkaPermissions
         acls.add(allow(StoreUser.OPERATOR.login(), AclOperation.DESCRIBE, topic(ResourcePattern.WILDCARD_RESOURCE)));
         for (int broker = 1; broker <= settings.stores().brokers(); broker++)
         {
-            acls.add(allow(KafkaLogon.brokerLogin(broker), AclOperation.CLUSTER_ACTION, CLUSTER));
+            acls.add(allow(KafkaSecurity.brokerLogin(broker), AclOperation.CLUSTER_ACTION, CLUSTER));
         }
         final UserScramCredentialUpsertion bridge = new UserScramCredentialUpsertion(StoreUser.BRIDGE.login(),
             new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, SCRAM_ITERATIONS),
             StoreUser.BRIDGE.password(instance));
-        try (Admin admin = KafkaLogon.admin(instance, bootstrap(settings), StoreUser.SUPERUSER))
+        try (Admin admin = KafkaSecurity.admin(instance, bootstrap(settings), StoreUser.SUPERUSER))
         {
-            StoreCall.retried("create Kafka's ACLs", () -> admin.createAcls(acls).all().get());
-            StoreCall.retried("create Kafka's users", () ->
+            StoreRetrier.retried("create Kafka's ACLs", () -> admin.createAcls(acls).all().get());
+            StoreRetrier.retried("create Kafka's users", () ->
                 admin.alterUserScramCredentials(List.of(bridge)).all().get());
         }
     }

@@ -27,7 +27,7 @@ import java.util.TreeSet;
  */
 public final class SettlementChaos
 {
-    private static final long LOOK_INTERVAL_MS = 300;
+    private static final long POLL_INTERVAL_MS = 300;
     private static final int MAX_TRIES = 4;
 
     private final Instance instance;
@@ -35,8 +35,8 @@ public final class SettlementChaos
     private final Progress progress;
     private final Random random;
     private final FaultCounts done = new FaultCounts();
-    private final Outages failovers = new Outages();
-    private Damage damage = Damage.NOT_LOOKED_FOR;
+    private final OutageRecorder failovers = new OutageRecorder();
+    private VerifierFindings damage = VerifierFindings.NOT_VERIFIED;
 
     /**
      * @param instance must be running, with a market simulator.
@@ -58,7 +58,7 @@ public final class SettlementChaos
      * @param deadline {@link System#nanoTime()} after which no new fault starts.
      * @return true if no event was lost, duplicated or changed.
      */
-    public boolean run(final FaultNumbers numbers, final int checks, final long deadline)
+    public boolean run(final SettlementFaultPlan numbers, final int checks, final long deadline)
     {
         boolean isWhole = true;
         for (int i = 0; isWhole && i < checks; i++)
@@ -67,7 +67,7 @@ public final class SettlementChaos
             final boolean isLast = i == checks - 1 || System.nanoTime() - deadline >= 0;
             if (isLast)
             {
-                exchange.supervisor().stop(Instance.MARKET, Await.PATIENCE_MS);
+                exchange.supervisor().stop(Instance.MARKET, Await.TIMEOUT_MS);
             }
             isWhole = compare();
             if (isLast)
@@ -84,41 +84,41 @@ public final class SettlementChaos
         return isWhole;
     }
 
-    private void fail(final FaultNumbers numbers, final long deadline)
+    private void fail(final SettlementFaultPlan numbers, final long deadline)
     {
         final StoreLayout stores = instance.settings().stores();
-        try (RunningBrokers brokers = stores.isReplicated(Instance.KAFKA) ? new RunningBrokers(instance) : null;
-            RunningCqlNodes cqlNodes = stores.isReplicated(Instance.CASSANDRA) ? new RunningCqlNodes(instance) : null)
+        try (LocalBrokerSet brokers = stores.isReplicated(Instance.KAFKA) ? new LocalBrokerSet(instance) : null;
+            LocalCqlNodeSet cqlNodes = stores.isReplicated(Instance.CASSANDRA) ? new LocalCqlNodeSet(instance) : null)
         {
             requireInSync(brokers, "brokers");
             requireInSync(cqlNodes, "CQL nodes");
-            fail(new Replication(brokers, cqlNodes, failovers), numbers, deadline);
+            fail(new ReplicatedStores(brokers, cqlNodes, failovers), numbers, deadline);
         }
     }
 
     private static void requireInSync(final ReplicaSet replicas, final String name)
     {
-        if (null != replicas && !Await.until(Await.PATIENCE_MS, replicas::isInSync))
+        if (null != replicas && !Await.until(Await.TIMEOUT_MS, replicas::isInSync))
         {
             throw new CommandFailure("the " + name + " did not get in sync");
         }
     }
 
-    private void fail(final Replication replication, final FaultNumbers numbers, final long deadline)
+    private void fail(final ReplicatedStores replication, final SettlementFaultPlan numbers, final long deadline)
     {
-        final Exchange running = new RunningExchange(instance, exchange, progress::say);
-        final Troubles troubles = new Troubles(running, replication, numbers, random, (fault) ->
+        final ExchangeControl running = new LocalExchangeControl(instance, exchange, progress::say);
+        final FaultScheduler scheduler = new FaultScheduler(running, replication, numbers, random, (fault) ->
         {
             done.add(fault);
             progress.say(done.total() + ": " + fault.words());
         });
-        while (troubles.step(System.nanoTime() / 1_000_000))
+        while (scheduler.step(System.nanoTime() / 1_000_000))
         {
             if (System.nanoTime() - deadline >= 0)
             {
-                troubles.calmDown();
+                scheduler.cancelPending();
             }
-            Await.until(LOOK_INTERVAL_MS, () -> false);
+            Await.until(POLL_INTERVAL_MS, () -> false);
         }
     }
 
@@ -128,20 +128,20 @@ public final class SettlementChaos
         progress.say("waiting for the stores to catch up");
         final long head = new SystemStatus(instance, exchange.supervisor()).eventSeq();
         final BridgeStatus bridge = new BridgeStatus(instance);
-        if (!Await.until(Await.PATIENCE_MS, () -> Arrays.stream(
+        if (!Await.until(Await.TIMEOUT_MS, () -> Arrays.stream(
             bridge.storedSeqs(Store.KAFKA.sink(), Store.DATABASE.sink())).allMatch((seq) -> head > 0 && seq >= head)))
         {
             throw new CommandFailure("the stores did not catch up with eventSeq " + head + ": " +
                 new SystemStatus(instance, exchange.supervisor()).hops());
         }
         List<String> lines = verify();
-        for (int i = 1; i < MAX_TRIES && Damage.isUnread(lines); i++)
+        for (int i = 1; i < MAX_TRIES && VerifierFindings.isUnread(lines); i++)
         {
             progress.say("a store timed out; verifying again");
             lines = verify();
         }
         lines.stream().filter((line) -> line.startsWith("FAIL")).forEach(progress::say);
-        damage = Damage.in(lines);
+        damage = VerifierFindings.in(lines);
         progress.say("all compared: " + damage);
         return damage.isNone() && lines.stream().noneMatch((line) -> line.startsWith("FAIL"));
     }
@@ -151,7 +151,7 @@ public final class SettlementChaos
         final Path log = instance.log("verify");
         Foreground.run("verify", new ProcessBuilder(new ExchangeParts(SourceTree.find(), instance).verifyCommand())
             .directory(instance.dir().toFile()).redirectErrorStream(true).redirectOutput(log.toFile()),
-            Await.PATIENCE_MS);
+            Await.TIMEOUT_MS);
         try
         {
             return Files.readAllLines(log);

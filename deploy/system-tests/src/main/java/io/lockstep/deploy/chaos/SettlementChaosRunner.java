@@ -1,12 +1,12 @@
 package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.command.ChaosCommand.SettlementOptions;
-import io.lockstep.deploy.command.OwnExchange;
+import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.StoreLayout;
-import io.lockstep.deploy.parts.ClassArchives;
+import io.lockstep.deploy.parts.CdsArchives;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Progress;
@@ -39,14 +39,14 @@ public final class SettlementChaosRunner implements IntSupplier
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(
             Objects.requireNonNullElse(options.dir(), sources.defaultInstanceDir().resolveSibling("chaos")));
-        final OwnExchange own = new OwnExchange(sources, instance);
+        final TemporaryExchange own = new TemporaryExchange(sources, instance);
         if (null != options.dir())
         {
-            OwnExchange.requireEmpty(spec, options.dir());
+            TemporaryExchange.requireEmpty(spec, options.dir());
         }
         if (!options.isShort())
         {
-            System.setProperty(ClassArchives.ALWAYS, "true");
+            System.setProperty(CdsArchives.ALWAYS, "true");
         }
         final long seed = null == options.seed() ? System.nanoTime() & Integer.MAX_VALUE : options.seed();
         final Progress progress = new Progress(System.out);
@@ -66,7 +66,7 @@ public final class SettlementChaosRunner implements IntSupplier
     {
         if (options.stores().isSecured())
         {
-            SecuredStores.start(instance, exchange, progress);
+            SecuredStoreSetup.start(instance, exchange, progress);
         }
         exchange.up(new TreeSet<>(instance.processNames()));
         if (!options.isShort())
@@ -77,24 +77,25 @@ public final class SettlementChaosRunner implements IntSupplier
             faults(), options.isShort() ? 1 : CHECKS, System.nanoTime() + TimeUnit.MINUTES.toNanos(options.minutes()));
     }
 
-    private FaultNumbers faults()
+    private SettlementFaultPlan faults()
     {
-        final FaultNumbers defaults = defaultFaults();
-        return new FaultNumbers(
+        final SettlementFaultPlan defaults = defaultFaults();
+        return new SettlementFaultPlan(
             Objects.requireNonNullElse(options.bridgeKills(), defaults.bridgeKills()),
             Objects.requireNonNullElse(options.kafkaFaults(), defaults.kafkaFaults()),
             Objects.requireNonNullElse(options.databaseFaults(), defaults.databaseFaults()),
             defaults.leaderKills(), defaults.wipes());
     }
 
-    private FaultNumbers defaultFaults()
+    private SettlementFaultPlan defaultFaults()
     {
         final StoreLayout stores = options.stores();
         final boolean isSingle = StoreLayout.SINGLE.equals(stores);
         if (options.isShort())
         {
-            return isSingle ? FaultNumbers.SHORT : FaultNumbers.oneOfEach(stores);
+            return isSingle ? SettlementFaultPlan.SHORT : SettlementFaultPlan.oneOfEach(stores);
         }
-        return isSingle ? FaultNumbers.ofRounds(options.rounds()) : FaultNumbers.ofRounds(options.rounds(), stores);
+        return isSingle ? SettlementFaultPlan.ofRounds(options.rounds()) :
+            SettlementFaultPlan.ofRounds(options.rounds(), stores);
     }
 }

@@ -5,7 +5,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatus;
-import io.lockstep.deploy.parts.SinkOrder;
+import io.lockstep.deploy.parts.SinkControl;
 import io.lockstep.deploy.parts.StatusPage;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -100,11 +100,11 @@ public final class ClientChaos
         exchange.start(Instance.KAFKA);
         exchange.up(instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE) ||
             Instance.GATEWAY.equals(name)).collect(Collectors.toSet()));
-        final SinkOrder sinks = new SinkOrder(instance);
+        final SinkControl sinks = new SinkControl(instance);
         sinks.give("cql", "pause", "chaos clients");
         exchange.startBridge(QUICK_COMPILER);
         final int port = instance.settings().ports().bridge();
-        if (!Await.until(Await.PATIENCE_MS, () -> "RUNNING".equals(
+        if (!Await.until(Await.TIMEOUT_MS, () -> "RUNNING".equals(
             Json.asObject(Json.object(StatusPage.get(port, "/status")).get("operations")).get("state"))))
         {
             throw new CommandFailure("the bridge does not take operations; see " + instance.log(Instance.BRIDGE));

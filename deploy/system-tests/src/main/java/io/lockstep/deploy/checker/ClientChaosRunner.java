@@ -1,10 +1,10 @@
 package io.lockstep.deploy.checker;
 
 import io.lockstep.deploy.command.ChaosCommand.ClientOptions;
-import io.lockstep.deploy.command.OwnExchange;
+import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,10 +30,10 @@ public final class ClientChaosRunner implements IntSupplier
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(
             Objects.requireNonNullElse(options.dir(), sources.defaultInstanceDir().resolveSibling("chaos-clients")));
-        final OwnExchange own = new OwnExchange(sources, instance);
+        final TemporaryExchange own = new TemporaryExchange(sources, instance);
         if (null != options.dir())
         {
-            OwnExchange.requireEmpty(spec, options.dir());
+            TemporaryExchange.requireEmpty(spec, options.dir());
         }
         final long seed = Objects.requireNonNullElse(
             options.seed(), options.isShort() ? 1 : System.nanoTime() & Integer.MAX_VALUE);

@@ -172,7 +172,7 @@ final class Clients implements AutoCloseable
 
     private void awaitThreads()
     {
-        if (!Await.until(Await.PATIENCE_MS, () -> threads.stream().noneMatch(Thread::isAlive)))
+        if (!Await.until(Await.TIMEOUT_MS, () -> threads.stream().noneMatch(Thread::isAlive)))
         {
             throw new CommandFailure("the clients do not end");
         }

@@ -57,7 +57,7 @@ final class EventReader
             .chainId(instance.settings().chainId())
             .handler((buffer, offset, length, eventSeq, position, hash) -> onEvent(event.wrap(buffer, offset)))))
         {
-            if (!Await.until(Await.PATIENCE_MS, () -> pollTo(tail, toSeq)))
+            if (!Await.until(Await.TIMEOUT_MS, () -> pollTo(tail, toSeq)))
             {
                 throw new CommandFailure("the nodes tell their events to " + tail.eventSeq() + ", not to " + toSeq);
             }

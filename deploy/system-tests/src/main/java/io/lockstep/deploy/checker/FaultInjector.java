@@ -99,7 +99,7 @@ final class FaultInjector
             signal("-CONT", first);
             signal("-CONT", others);
         }
-        if (!Await.until(Await.PATIENCE_MS, () -> history.silenceMs() < MIN_HOLD_MS))
+        if (!Await.until(Await.TIMEOUT_MS, () -> history.silenceMs() < MIN_HOLD_MS))
         {
             throw new CommandFailure("no request succeeds after a pause of " + first);
         }
@@ -122,7 +122,7 @@ final class FaultInjector
     {
         final int leader = awaitCluster();
         exchange.killNode(leader);
-        if (!Await.until(Await.PATIENCE_MS, () -> NodeStatus.NO_LEADER != nodes.leader()))
+        if (!Await.until(Await.TIMEOUT_MS, () -> NodeStatus.NO_LEADER != nodes.leader()))
         {
             throw new CommandFailure("no node leads after node " + leader + " was killed");
         }
@@ -147,7 +147,7 @@ final class FaultInjector
     int awaitCluster()
     {
         final AtomicInteger leader = new AtomicInteger();
-        final boolean isReady = Await.until(Await.PATIENCE_MS, () ->
+        final boolean isReady = Await.until(Await.TIMEOUT_MS, () ->
         {
             nodeIds().mapToObj(Instance::node).filter((node) -> exchange.supervisor().livePid(node).isEmpty())
                 .findFirst().ifPresent((node) ->

@@ -208,7 +208,7 @@ final class Trader
     /** Retries until the request succeeds. The action must be idempotent. */
     void insist(final Kind kind, final Action action)
     {
-        if (!Await.until(Await.PATIENCE_MS, () -> await(send(request(kind, Request.Target.NONE, action))).isSuccess()))
+        if (!Await.until(Await.TIMEOUT_MS, () -> await(send(request(kind, Request.Target.NONE, action))).isSuccess()))
         {
             throw new CommandFailure(action + " does not succeed");
         }

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.soak;
 
-import io.lockstep.deploy.command.OwnExchange;
 import io.lockstep.deploy.command.SoakCommand.SoakOptions;
+import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -56,8 +56,8 @@ public final class SoakRunner implements IntSupplier
             throw new ParameterException(spec.commandLine(),
                 "--report: " + metrics + " is not from a soak run and would be deleted; choose another directory");
         }
-        Prometheus.require();
-        final OwnExchange own = new OwnExchange(sources, instance);
+        PrometheusProcess.require();
+        final TemporaryExchange own = new TemporaryExchange(sources, instance);
         final Progress progress = new Progress(System.out);
         DirectoryTree.delete(metrics);
         progress.say("starting a temporary exchange; log: " + own.log());
@@ -66,7 +66,8 @@ public final class SoakRunner implements IntSupplier
             write(instance.ownSettings(Instance.NODE), NODE_SETTINGS);
             write(folder.resolve("load.log"), "");
             exchange.up(new TreeSet<>(instance.processNames()));
-            return Prometheus.during(instance.config("prometheus.yml"), metrics, folder.resolve("prometheus.log"),
+            return PrometheusProcess.during(
+                instance.config("prometheus.yml"), metrics, folder.resolve("prometheus.log"),
                 (prometheus) -> tradeAndReport(sources, instance, progress, prometheus, folder));
         }) ? 0 : 1;
     }
@@ -76,13 +77,13 @@ public final class SoakRunner implements IntSupplier
         final Path folder)
     {
         progress.say("trading; metrics: " + prometheus);
-        final int failed = new Load(
+        final int failed = new LoadGenerator(
             new ExchangeParts(sources, instance), progress, folder.resolve("load.log"), options.rate())
             .run(TimeUnit.MINUTES.toSeconds(options.minutes()), !options.isSteady());
         progress.say("phases with an unanswered order: " + failed);
         final int code = Foreground.run("report", new ProcessBuilder(
             ToolCommand.soakReport(sources, prometheus, options.minutes(), options.isSteady(), folder)).inheritIO(),
-            Await.PATIENCE_MS);
+            Await.TIMEOUT_MS);
         return 0 == failed && 0 == code;
     }
 

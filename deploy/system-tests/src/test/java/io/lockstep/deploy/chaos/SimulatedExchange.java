@@ -13,7 +13,7 @@ import java.util.Set;
  * An exchange with an event a step. A bridge takes a few steps to start. Then it writes to each store of which a
  * majority answers, and dies at the point that it was told.
  */
-final class SimulatedExchange implements Exchange
+final class SimulatedExchange implements ExchangeControl
 {
     private static final int STEPS_TO_START = 5;
 

@@ -67,7 +67,7 @@ final class ControlPlane implements AutoCloseable
             "--secure-port=" + freePort(), "--cert-dir=controllers", "--service-account-private-key-file=private.pem",
             "--leader-elect=false");
         final boolean isReady = Await.until(
-            Await.PATIENCE_MS, () -> hasEnded() || run("-n", "default", "get", "serviceaccount", "default").isWell);
+            Await.TIMEOUT_MS, () -> hasEnded() || run("-n", "default", "get", "serviceaccount", "default").isWell);
         assertTrue(isReady && !hasEnded(), this::lastWords);
     }
 

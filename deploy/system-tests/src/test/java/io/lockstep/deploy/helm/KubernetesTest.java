@@ -78,7 +78,7 @@ class KubernetesTest
     {
         Helm.uninstall("lockstep").withNamespace(Chart.NAMESPACE).withKubeConfig(kubernetes.kubeconfig()).call();
         // While its ReplicaSet is there, a deleted pod comes back.
-        assertTrue(Await.until(Await.PATIENCE_MS, () -> names("replicasets,statefulsets").isEmpty()));
+        assertTrue(Await.until(Await.TIMEOUT_MS, () -> names("replicasets,statefulsets").isEmpty()));
         kubernetes.kubectl("delete", "pods,persistentvolumeclaims", "--all", "--force", "--wait");
     }
 
@@ -96,7 +96,7 @@ class KubernetesTest
 
     private static void awaitPods(final String process, final int count)
     {
-        assertTrue(Await.until(Await.PATIENCE_MS, () -> count == pods(process).size()),
+        assertTrue(Await.until(Await.TIMEOUT_MS, () -> count == pods(process).size()),
             () -> process + ": " + pods(process) + kubernetes.kubectl("get", "events"));
     }
 
@@ -108,7 +108,7 @@ class KubernetesTest
 
     private static void awaitHealthyNodes(final int count)
     {
-        assertTrue(Await.until(Await.PATIENCE_MS, () -> Integer.toString(count).equals(kubernetes.kubectl(
+        assertTrue(Await.until(Await.TIMEOUT_MS, () -> Integer.toString(count).equals(kubernetes.kubectl(
             "get", "poddisruptionbudget", "lockstep-node", "-o", "jsonpath={.status.currentHealthy}"))));
     }
 
@@ -146,10 +146,10 @@ class KubernetesTest
         Stream.of(nodes, bridge, gateway).flatMap(List::stream).forEach((pod) -> makeReady(pod.split(" ")[0]));
         new Helm(Chart.FOLDER).upgrade().withName("lockstep").withNamespace(Chart.NAMESPACE)
             .withKubeConfig(kubernetes.kubeconfig()).set("image", "lockstep:next").call();
-        assertTrue(Await.until(Await.PATIENCE_MS, () -> 1 == pods("bridge").size() && !bridge.equals(pods("bridge"))));
+        assertTrue(Await.until(Await.TIMEOUT_MS, () -> 1 == pods("bridge").size() && !bridge.equals(pods("bridge"))));
         assertTrue(
-            Await.until(Await.PATIENCE_MS, () -> 1 == pods("gateway").size() && !gateway.equals(pods("gateway"))));
-        assertTrue(Await.until(Await.PATIENCE_MS, KubernetesTest::hasNewRevisionOfNodes));
+            Await.until(Await.TIMEOUT_MS, () -> 1 == pods("gateway").size() && !gateway.equals(pods("gateway"))));
+        assertTrue(Await.until(Await.TIMEOUT_MS, KubernetesTest::hasNewRevisionOfNodes));
         assertEquals(nodes, pods("node"));
     }
 
@@ -166,7 +166,7 @@ class KubernetesTest
     void shouldKeepTheMoneyAndTheKeysWhenItIsUninstalled()
     {
         Helm.uninstall("lockstep").withNamespace(Chart.NAMESPACE).withKubeConfig(kubernetes.kubeconfig()).call();
-        assertTrue(Await.until(Await.PATIENCE_MS, () -> pods("node").isEmpty()));
+        assertTrue(Await.until(Await.TIMEOUT_MS, () -> pods("node").isEmpty()));
         assertEquals(
             List.of("data-lockstep-bridge-0", "data-lockstep-node-0", "data-lockstep-node-1", "data-lockstep-node-2",
                 "lockstep-gateway"),

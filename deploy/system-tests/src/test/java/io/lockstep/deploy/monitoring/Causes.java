@@ -3,10 +3,10 @@ package io.lockstep.deploy.monitoring;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.monitoring.TroubledExchange.Wrong;
-import io.lockstep.deploy.parts.ClusterSnapshot;
+import io.lockstep.deploy.monitoring.FaultyExchange.Wrong;
 import io.lockstep.deploy.parts.CqlSessions;
-import io.lockstep.deploy.parts.SinkOrder;
+import io.lockstep.deploy.parts.SinkControl;
+import io.lockstep.deploy.parts.SnapshotRequester;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -31,7 +31,7 @@ final class Causes
     private static final String LITTLE_ROOM = "-Xmn512k";
     private static final String TOPIC = "engine.outputs";
 
-    private final TroubledExchange exchange;
+    private final FaultyExchange exchange;
     private final OwnDisk disk;
     private final VerifyFile verify;
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Causes
     private Path locked;
     private long slow;
 
-    Causes(final TroubledExchange exchange, final OwnDisk disk, final VerifyFile verify)
+    Causes(final FaultyExchange exchange, final OwnDisk disk, final VerifyFile verify)
     {
         this.exchange = exchange;
         this.disk = disk;
@@ -192,7 +192,7 @@ final class Causes
     {
         locked = exchange.instance().data(follower()).resolve("archive");
         OwnDisk.run("chattr", "+i", locked.toString());
-        new ClusterSnapshot(exchange.instance()).begin();
+        new SnapshotRequester(exchange.instance()).begin();
     }
 
     private void unlockArchive()
@@ -258,7 +258,7 @@ final class Causes
 
     private void fillTopic()
     {
-        new SinkOrder(exchange.instance()).give("kafka", "rebuild", TOPIC);
+        new SinkControl(exchange.instance()).give("kafka", "rebuild", TOPIC);
     }
 
     private void startLate()

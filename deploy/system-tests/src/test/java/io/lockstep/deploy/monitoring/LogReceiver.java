@@ -74,7 +74,7 @@ final class LogReceiver implements AutoCloseable
         final List<String> taken = new ArrayList<>();
         while (taken.size() < count)
         {
-            final String line = lines.poll(Await.PATIENCE_MS / 10, TimeUnit.MILLISECONDS);
+            final String line = lines.poll(Await.TIMEOUT_MS / 10, TimeUnit.MILLISECONDS);
             if (null == line)
             {
                 return taken;

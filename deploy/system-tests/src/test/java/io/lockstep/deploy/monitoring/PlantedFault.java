@@ -31,7 +31,7 @@ final class PlantedFault
      * @param classes folder to write to.
      * @return the fault, to start a process with.
      */
-    static TroubledExchange.Wrong plant(
+    static FaultyExchange.Wrong plant(
         final String module, final String source, final String text, final String faulty, final Path classes)
     {
         try
@@ -45,7 +45,7 @@ final class PlantedFault
             Files.writeString(file, sound.replace(text, faulty));
             compile(file, classes, SourceTree.find().processClasspath(module).stream().map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator)));
-            return TroubledExchange.Wrong.classes(classes);
+            return FaultyExchange.Wrong.classes(classes);
         }
         catch (final IOException ex)
         {

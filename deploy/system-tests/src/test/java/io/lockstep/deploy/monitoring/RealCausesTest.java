@@ -100,7 +100,7 @@ class RealCausesTest
                 OwnDisk.run("cp", "-r", logs.toString(), target.toString());
             }
         });
-        final TroubledExchange exchange = new TroubledExchange(instance, settings, progress);
+        final FaultyExchange exchange = new FaultyExchange(instance, settings, progress);
         opened.add(exchange);
         final PrometheusServer prometheus = new PrometheusServer(instance.dir().resolve("prometheus"), settings.ports(),
             verify.port(), ManualTable.find(MONITORING.resolve("alerts.yml")));
@@ -119,7 +119,7 @@ class RealCausesTest
         return table.size();
     }
 
-    private void run(final Cause cause, final TroubledExchange exchange, final PrometheusServer prometheus)
+    private void run(final Cause cause, final FaultyExchange exchange, final PrometheusServer prometheus)
     {
         final Set<String> alerts = new TreeSet<>(cause.alerts());
         final List<String> times = new ArrayList<>();

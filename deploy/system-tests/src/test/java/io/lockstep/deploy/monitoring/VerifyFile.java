@@ -53,21 +53,21 @@ final class VerifyFile implements AutoCloseable
     }
 
     /** Compare everything. */
-    void run(final TroubledExchange exchange)
+    void run(final FaultyExchange exchange)
     {
         // Its exit code says what the file says.
         Foreground.run("verify", new ProcessBuilder(exchange.parts().verifyCommand("--metrics-file", file.toString()))
             .directory(exchange.instance().dir().toFile()).redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(exchange.instance().log("verify").toFile())),
-            Await.PATIENCE_MS);
+            Await.TIMEOUT_MS);
     }
 
     /** Make a backup, of which one is kept. */
-    void backUp(final TroubledExchange exchange)
+    void backUp(final FaultyExchange exchange)
     {
         final Path folder = file.resolveSibling("backups");
         final int code = Foreground.run("backup", new ProcessBuilder(exchange.parts().scheduledBackupCommand(
-            List.of("--keep", "1", "--metrics-file", backupFile().toString()), folder)).inheritIO(), Await.PATIENCE_MS);
+            List.of("--keep", "1", "--metrics-file", backupFile().toString()), folder)).inheritIO(), Await.TIMEOUT_MS);
         if (0 != code)
         {
             throw new AssertionError("no backup was made: " + code);

@@ -1,0 +1,36 @@
+package io.lockstep.deploy.command;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.ToolCommand;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** Base class of commands that run one of the settlement bridge's tools in a child JVM. */
+abstract class BridgeToolCommand implements Callable<Integer>
+{
+    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
+
+    /** Path of the bridge's properties file, which names the nodes and the cluster key. */
+    static String configuration(final Instance instance)
+    {
+        final Path file = instance.config("bridge.properties");
+        if (!Files.exists(file))
+        {
+            throw new CommandFailure("the bridge never ran in " + instance.dir() +
+                "; start it with: " + instance.command("up"));
+        }
+        return file.toString();
+    }
+
+    static int run(final String mainClass, final String... arguments)
+    {
+        return Foreground.run(mainClass.substring(mainClass.lastIndexOf('.') + 1), new ProcessBuilder(
+            ToolCommand.settlement(SourceTree.find(), mainClass, List.of(arguments))).inheritIO(), TIMEOUT_MS);
+    }
+}

@@ -1,0 +1,61 @@
+package io.lockstep.deploy.chaos;
+
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** Injects faults into one Kafka broker at a time. */
+final class BrokerFaultInjector extends ReplicaFaultInjector
+{
+    /** Longer than the producer's request timeout and the age at which a broker rejects a record, 10 s each. */
+    static final int MIN_HELD_MS = 14_000;
+    /** Some followers resume while still in the ISR, others after they have dropped out of it. */
+    private static final int MAX_HELD_MS = 24_000;
+
+    private final BrokerSet brokers;
+    private String held;
+    private int holds;
+
+    BrokerFaultInjector(
+        final ReplicatedStores replication, final ExchangeControl exchange, final StoreProgressTracker stored,
+        final Random random, final Consumer<Fault> done)
+    {
+        super(Store.KAFKA, replication.brokers(), exchange, stored, replication.failovers(), random, done);
+        this.brokers = replication.brokers();
+    }
+
+    @Override
+    Outage outage(final Fault which)
+    {
+        return switch (which)
+        {
+            case BROKER_KILLED -> Outage.KILL;
+            case BROKER_PAUSED -> Outage.PAUSE;
+            case BROKERS_RESTARTED -> Outage.ROLLING_RESTART;
+            default -> Outage.OTHER;
+        };
+    }
+
+    @Override
+    long beginOther(final Fault which)
+    {
+        if (Fault.LEADERSHIP_MOVED == which)
+        {
+            brokers.moveLeadership();
+            return 0;
+        }
+        // Every second fault is the worst case. The lease's leader need not replicate that partition, so the bridge can
+        // retake the lease while the other partitions' high watermarks hide its last records.
+        held = 1 == ++holds % 2 ? brokers.leaseLeader() : anyReplica();
+        brokers.holdBack(held);
+        return MIN_HELD_MS + random.nextInt(MAX_HELD_MS - MIN_HELD_MS);
+    }
+
+    @Override
+    void endOther(final Fault which)
+    {
+        if (Fault.BROKER_SLOW == which)
+        {
+            brokers.release(held);
+        }
+    }
+}

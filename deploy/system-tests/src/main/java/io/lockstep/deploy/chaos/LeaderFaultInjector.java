@@ -1,0 +1,62 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.instance.Instance;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** Kills the cluster's leader and restarts it. It has recovered when it is ready again. */
+final class LeaderFaultInjector extends FaultInjector
+{
+    private static final int MAX_AWAY_MS = 5_000;
+
+    private final ExchangeControl exchange;
+    private final Random random;
+    private int victim = ExchangeControl.NO_LEADER;
+
+    LeaderFaultInjector(final ExchangeControl exchange, final Random random, final Consumer<Fault> done)
+    {
+        super(done);
+        this.exchange = exchange;
+        this.random = random;
+    }
+
+    @Override
+    long begin(final Fault which)
+    {
+        victim = ExchangeControl.NO_LEADER;
+        return random.nextInt(MAX_AWAY_MS);
+    }
+
+    @Override
+    boolean isOver(final Fault which, final boolean isDue)
+    {
+        if (ExchangeControl.NO_LEADER == victim)
+        {
+            victim = exchange.leader();
+            if (ExchangeControl.NO_LEADER != victim)
+            {
+                exchange.kill(Instance.node(victim));
+            }
+            return false;
+        }
+        return isDue;
+    }
+
+    @Override
+    Fault end(final Fault which, final long nowMs)
+    {
+        exchange.start(Instance.node(victim));
+        return which;
+    }
+
+    @Override
+    boolean hasRecovered(final Fault which, final long nowMs)
+    {
+        if (!exchange.isRunning(Instance.node(victim)))
+        {
+            // On a busy machine an internal timeout may abort a node's first start.
+            exchange.start(Instance.node(victim));
+        }
+        return exchange.isNodeReady(victim);
+    }
+}
