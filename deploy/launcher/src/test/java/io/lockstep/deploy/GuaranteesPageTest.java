@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A promise whose test was renamed or deleted is no longer held. */
+/** Every test that the guarantees page cites must exist. */
 class GuaranteesPageTest
 {
     private static final Pattern TEST = Pattern.compile("`(\\w+Test)\\.(should\\w+)`");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** The script deploy/lockstep in a tree of its own, with a Maven and a Java that only write down their calls. */
+/** Runs deploy/lockstep in a temporary tree, with stubs of mvn and java that record their arguments. */
 class LauncherScriptTest
 {
     private static final Path REAL_ROOT = SourceTree.find().defaultInstanceDir().resolve("../../..").normalize();

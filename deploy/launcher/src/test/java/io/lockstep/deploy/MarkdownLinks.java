@@ -14,10 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Finds the relative links of Markdown pages that lead nowhere. Anchors are those that GitHub makes of headings, and
- * those that a page sets itself. Stateless.
- */
+/** Finds broken relative links in Markdown pages. It knows GitHub's heading anchors and explicit ones. Stateless. */
 final class MarkdownLinks
 {
     private static final Pattern FENCE = Pattern.compile("^ *(```|~~~).*");

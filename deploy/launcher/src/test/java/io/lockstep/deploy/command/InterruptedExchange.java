@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A command with an exchange of its own, of which one process is there: a shell that sleeps in place of Kafka. */
+/** A program that runs a temporary exchange, with a sleep process in place of Kafka, until it is signalled. */
 final class InterruptedExchange
 {
     private static final long WAIT_MS = 60_000;

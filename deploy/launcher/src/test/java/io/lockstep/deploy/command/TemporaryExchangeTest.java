@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a command leaves of the exchange that it started for itself. */
+/** The clean-up of a temporary exchange after success, failure and SIGTERM. */
 @Tag("system")
 class TemporaryExchangeTest
 {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What the options decide about an instance. Nothing is started: no process has the name that is asked for. */
+/** How the options of {@code up} set an instance's settings. An unknown process name keeps it from starting. */
 class UpCommandTest
 {
     @TempDir

@@ -40,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What can be said of the compose file where there is no Docker. */
+/** Checks the compose file without Docker. */
 class ComposeFileTest
 {
     private static final Path COMPOSE =

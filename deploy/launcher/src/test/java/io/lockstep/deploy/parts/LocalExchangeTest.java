@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What can be decided anew about an instance, and when. Nothing is started. */
+/** Which settings of an existing instance may change, and when. No process is started. */
 class LocalExchangeTest
 {
     private static final int SEED = 7;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program by which services are started, with a Java that only prints its command line. */
+/** Runs the package's {@code bin/run} with a stub of java that prints its command line. */
 class RunScriptTest
 {
     private static final Pattern WRITES = Pattern.compile("-XX:ArchiveClassesAtExit=(\\S+)");

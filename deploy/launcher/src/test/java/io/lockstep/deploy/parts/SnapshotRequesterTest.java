@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * This process answers in place of three nodes, of which the second leads. Whoever asks for its status finds that it
- * has taken the snapshot that was wished for.
+ * Stubs the status pages of three nodes, the second of which is the leader. A stub completes a requested snapshot when
+ * its status is polled.
  */
 class SnapshotRequesterTest
 {

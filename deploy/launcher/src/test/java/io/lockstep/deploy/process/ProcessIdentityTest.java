@@ -12,9 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Folders as the kernel shows them for processes.
- */
+/** Uses fake {@code /proc} directories. */
 final class ProcessIdentityTest
 {
     @TempDir

@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * An exchange with an event a step. A bridge takes a few steps to start. Then it writes to each store of which a
- * majority answers, and dies at the point that it was told.
+ * A simulated exchange that emits one event per step. Its bridge takes a few steps to start, then writes to each store
+ * that has a quorum, and halts at its armed fail point.
  */
 final class SimulatedExchange implements ExchangeControl
 {

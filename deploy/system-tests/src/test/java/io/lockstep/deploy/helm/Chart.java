@@ -16,7 +16,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** What Helm makes of the chart: objects by kind and name. */
+/** The objects that Helm renders from the chart, by kind and name. */
 final class Chart
 {
     static final Path FOLDER = ManualTable.find(Path.of("deploy/helm/lockstep"));

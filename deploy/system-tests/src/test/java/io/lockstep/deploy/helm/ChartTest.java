@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** What can be said of the chart where there is no Kubernetes. */
+/** Checks the rendered chart without Kubernetes. */
 class ChartTest
 {
     private static final Pattern SCRAPING = Pattern.compile("```yaml\n(scrape_configs:.*?)```", Pattern.DOTALL);

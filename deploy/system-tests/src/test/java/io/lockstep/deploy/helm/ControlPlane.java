@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The part of Kubernetes that checks objects and makes pods of them. It has no machine, so nothing runs in the pods.
- * All of it listens on this machine's loopback only.
+ * A Kubernetes control plane on loopback, which validates objects and creates pods. It has no kubelet, so the pods do
+ * not run.
  */
 final class ControlPlane implements AutoCloseable
 {

@@ -24,10 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What Kubernetes makes of the chart, by the words of its page. The test says in the machines' place which pods are
- * ready.
- */
+/** Follows the chart's README on a real control plane. The test marks pods as ready in place of a kubelet. */
 @Tag("system")
 class KubernetesTest
 {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The files that a container of the chart sees, in a folder in place of the root. Its command runs there as it is, and
- * ends in a Java that only prints its arguments.
+ * A container's file system, in a directory that stands for its root. The container's command runs there unchanged,
+ * with a stub of java that prints its arguments.
  */
 final class PodFiles
 {

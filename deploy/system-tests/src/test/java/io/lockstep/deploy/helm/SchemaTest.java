@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Which settings Helm takes: all that the process has, but those that the chart fills in. */
+/** The chart's schema must accept every setting of a process, except those that the chart fills in. */
 class SchemaTest
 {
     private static final Path SETTINGS = Path.of("docs/reference/configuration.md");

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code alert-cases.yml} as tests for promtool. Each says exactly which alerts are raised: all others are silent. */
+/** Converts {@code alert-cases.yml} to promtool tests. Each case lists all alerts that may fire. */
 final class AlertCases
 {
     private static final String EVALUATED_AT = "40m";

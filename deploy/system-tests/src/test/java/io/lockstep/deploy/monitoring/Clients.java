@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Clients over SBE that are a burden: many of them, or one that never reads. */
+/** Misbehaving SBE clients: too many sessions, or one that never reads its replies. */
 final class Clients implements AutoCloseable
 {
     /** Takes all answers and does nothing. */

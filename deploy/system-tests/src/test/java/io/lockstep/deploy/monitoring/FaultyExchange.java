@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** A whole exchange whose processes can be killed, frozen, and started with something wrong. Used from one thread. */
+/** A complete exchange whose processes can be killed, paused, or restarted with a fault. Not thread-safe. */
 final class FaultyExchange implements AutoCloseable
 {
     private static final long STOP_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(1);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The central place: takes lines over TCP, at a port that stays the same when it goes away and comes back. */
+/** A stub log server that receives lines over TCP, and keeps its port across restarts. */
 final class LogReceiver implements AutoCloseable
 {
     private final LinkedBlockingQueue<String> lines = new LinkedBlockingQueue<>();

@@ -7,8 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file system of the test's own, in one file, that can be full and slow without harm to the machine. The file has
- * holes where nothing was written. Needs root.
+ * A loopback file system in a sparse file, which can be filled or throttled without affecting the machine. Needs root.
  */
 final class OwnDisk implements AutoCloseable
 {

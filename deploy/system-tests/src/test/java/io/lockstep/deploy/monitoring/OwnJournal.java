@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A journal of systemd in a folder of the test's own. Only a program that it starts sees it. Needs root. */
+/** A private systemd journal in a test directory, visible only to programs that this class starts. Needs root. */
 final class OwnJournal
 {
     static final String WRITER = "/lib/systemd/systemd-journal-remote";

@@ -16,7 +16,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** A class of a process with a fault in it, compiled beside the one that ships. The sources stay as they are. */
+/** Compiles a copy of a product class with an injected bug. The sources are not modified. */
 final class PlantedFault
 {
     private PlantedFault()

@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * Everything that an alert is for goes wrong on a real exchange, while a real Prometheus looks on. Needs root, and
- * Debian's packages prometheus and faketime. {@code -Dalerts.only=REGEX} takes the causes of some alerts.
+ * Provokes the cause of every alert on a real exchange that a real Prometheus scrapes. Needs root, and Debian's
+ * packages prometheus and faketime. {@code -Dalerts.only=REGEX} selects alerts.
  */
 class RealCausesTest
 {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** An rsyslogd of the test's own, with the shipped configuration. It sees nothing of the machine's. */
+/** A private rsyslogd with the shipped configuration, isolated from the machine's logs. */
 final class Rsyslog implements AutoCloseable
 {
     private final Path folder;

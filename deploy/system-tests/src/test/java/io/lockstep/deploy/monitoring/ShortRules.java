@@ -4,8 +4,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The alert rules with every duration divided by one factor, so that a test need not wait for minutes and hours. What
- * they compare stays the same: counts, shares, rates a second, and times that a process has measured.
+ * The alert rules with every duration divided by one factor, so that tests need not wait for hours. Thresholds are
+ * unchanged: counts, ratios, rates and latencies.
  */
 final class ShortRules
 {

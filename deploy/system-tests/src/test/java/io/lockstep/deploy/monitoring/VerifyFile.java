@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** What {@code verify --metrics-file} writes, served as it is, as node_exporter does. */
+/** Serves the output of {@code verify --metrics-file} unchanged, as node_exporter's textfile collector does. */
 final class VerifyFile implements AutoCloseable
 {
     private final Path file;

@@ -14,7 +14,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
-/** The files and folders that a package would put on a machine, by their whole path. */
+/** The files and directories that a package would install, by absolute path. */
 final class Archive
 {
     private static final int PROGRAM = 0755;
