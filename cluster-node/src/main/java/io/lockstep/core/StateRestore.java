@@ -169,8 +169,8 @@ public final class StateRestore
         Invariants.require(
             (order.heldAmount() > 0 || order.isWaiting()) &&
             (leavesLots > 0 || (order.isWaiting() && order.isByQuote())) &&
-            shownLots >= 0 && shownLots <= leavesLots, "restored order is sound");
-        Invariants.require(order.quantityLots() == draft.quantityLots, "restored order leaves what is not filled");
+            shownLots >= 0 && shownLots <= leavesLots, "restored order has a valid hold and quantities");
+        Invariants.require(order.quantityLots() == draft.quantityLots, "restored quantity is open plus filled");
         state.orders.restoreOpen(order);
         openOrderIds.addLong(order.orderId());
         if (isPending)
@@ -203,7 +203,7 @@ public final class StateRestore
     private void requireKnownCodes()
     {
         Invariants.require(null != draft.side && null != draft.orderType && null != draft.timeInForce &&
-            null != draft.selfTradePrevention, "restored order has codes that are known");
+            null != draft.selfTradePrevention, "restored order has known enum codes");
     }
 
     /** Restores the drafted order as a closed order, with its final status. */
@@ -251,7 +251,7 @@ public final class StateRestore
     {
         Invariants.require(
             FeeTable.EVERYWHERE == instrumentId ? feeGroupId > 0 : null != referenceData.instrument(instrumentId),
-            "restored fees are of an instrument");
+            "restored fees refer to a known instrument");
         referenceData.setFees(feeGroupId, instrumentId, makerFeePpm, takerFeePpm);
     }
 
@@ -297,7 +297,7 @@ public final class StateRestore
             return;
         }
         final Account account = ubs.account(accountId);
-        Invariants.require(null != account, "restored order rates are of an account");
+        Invariants.require(null != account, "restored order rates refer to a known account");
         state.orderRates.set(account, perTenSeconds, perDay);
         state.orderRates.restore(account, state.nowNs, inTenSeconds, inDay);
     }

@@ -67,7 +67,7 @@ class AllocationTest
         assertEquals(0, after - before, "bytes allocated over a million commands");
     }
 
-    /** A working order is filled, then one of the pair that it triggers. The other follows the price. */
+    /** A working order is filled, then one of the pair that it triggers. The other is a trailing stop. */
     @Test
     void shouldAllocateNothingForOrderLists()
     {
@@ -434,7 +434,7 @@ class AllocationTest
             final int assetId,
             final RequestId requestId)
         {
-            // A refusal is no work done.
+            // A reject does no work.
         }
 
         @Override

@@ -37,7 +37,7 @@ public final class EventChain
     {
         if (length < HASH_LENGTH)
         {
-            throw new IllegalArgumentException("an event holds its hash: length=" + length);
+            throw new IllegalArgumentException("event length must be at least " + HASH_LENGTH + ": " + length);
         }
         buffer.boundsCheck(offset, length);
         return next(previousHash, buffer.byteArray(), buffer.addressOffset() + offset, length);

@@ -26,7 +26,7 @@ public final class BookMemory
         final long keptOrders = (long)ExchangeLimits.MAX_ACCOUNTS * ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT + 1;
         Invariants.require(
             (openOrders + keptOrders) * 2 * ORDER_UNITS + openOrders * PricePage.LEVELS < Integer.MAX_VALUE,
-            "a place fits an int");
+            "a record reference fits an int");
     }
 
     private final Memory memory = new Memory(64 * 1024);

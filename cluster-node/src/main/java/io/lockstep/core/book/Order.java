@@ -537,7 +537,7 @@ public final class Order extends MemoryRecord
         isWaiting(is(HAS_STOP) && !isTriggered);
         if (shownLots != leavesLots)
         {
-            Invariants.require(NULL_VALUE != displayLots(), "an order that hides something is an iceberg");
+            Invariants.require(NULL_VALUE != displayLots(), "only an iceberg has hidden quantity");
             hiddenLots(leavesLots - shownLots);
         }
     }

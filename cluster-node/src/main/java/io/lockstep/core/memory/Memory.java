@@ -101,7 +101,7 @@ public final class Memory
 
     void refuse(final long offset)
     {
-        throw new InvariantViolation("offset " + offset + " is outside of " + length + " bytes");
+        throw new InvariantViolation("offset " + offset + " is out of bounds for length " + length);
     }
 
     public long getLong(final long offset)

@@ -24,7 +24,7 @@ public abstract class MemoryRecord
 
     protected MemoryRecord(final Memory memory, final int length)
     {
-        Invariants.require(length <= Memory.ALIGNMENT, "what lies behind the memory is longer than a record");
+        Invariants.require(length <= Memory.ALIGNMENT, "a record fits in the padding after the block");
         this.memory = memory;
         memory.attach(this);
     }

@@ -64,9 +64,10 @@ public final class ExchangeLimits
             MIN_CLOSED_ORDERS_PER_ACCOUNT > 0 && MIN_CLOSED_ORDERS_PER_ACCOUNT <= MAX_CLOSED_ORDERS,
             "closed order bounds");
         Invariants.require(MAX_BALANCES >= MAX_ACCOUNTS, "an account must be able to hold a balance");
-        Invariants.require(MAX_REQUEST_AGE_NS + MAX_REQUEST_TIME_AHEAD_NS <= TRANSFER_MEMORY_NS, "no transfer twice");
+        Invariants.require(MAX_REQUEST_AGE_NS + MAX_REQUEST_TIME_AHEAD_NS <= TRANSFER_MEMORY_NS,
+            "a transfer id is retained until its resends are stale");
         Invariants.require(MAX_FEE_RATES >= MAX_INSTRUMENTS, "a group must be able to have rates everywhere");
-        Invariants.require(MAX_FEE_PPM <= Quantities.PPM, "a fee never exceeds what was received");
+        Invariants.require(MAX_FEE_PPM <= Quantities.PPM, "a fee never exceeds the received amount");
     }
 
     private ExchangeLimits()

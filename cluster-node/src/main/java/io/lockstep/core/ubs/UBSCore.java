@@ -322,8 +322,8 @@ public final class UBSCore
     {
         Invariants.require(
             available >= 0 && held >= 0 && (version > 0 || (0 == version && 0 == available && 0 == held)),
-            "restored balance is sound");
-        Invariants.require(available <= Long.MAX_VALUE - held, "restored balance is sound");
+            "restored balance is valid");
+        Invariants.require(available <= Long.MAX_VALUE - held, "restored balance is valid");
         Invariants.require(canDeposit(assetId, available + held), "restored balances fit their asset's total");
         balance.at(openBalance(accountIndex, assetId)).set(available, held, version);
         netDeposits[assetId] += available + held;

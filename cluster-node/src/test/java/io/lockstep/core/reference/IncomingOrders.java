@@ -53,7 +53,7 @@ final class IncomingOrders
         }
     }
 
-    /** For its stop price; or it follows the price at once. */
+    /** Parks a stop order, or starts trailing at once. */
     private void await(final ModelOrder order)
     {
         if (NULL_VALUE == order.stopTicks)

@@ -125,7 +125,7 @@ final class ListMaker
         return order;
     }
 
-    /** Now and then a stop order follows the price, with a stop price or without. */
+    /** Occasionally makes a stop order trailing, with or without a stop price. */
     private int trailingBps(final PlaceOrder order)
     {
         if (!Combinations.isConditional(order.orderType) || !chance.oneIn(4))

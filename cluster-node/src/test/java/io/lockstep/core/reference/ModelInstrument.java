@@ -22,7 +22,7 @@ final class ModelInstrument
     final List<ModelOrder> bids = new ArrayList<>();
     final List<ModelOrder> asks = new ArrayList<>();
     final List<ModelOrder> waiting = new ArrayList<>();
-    /** Those that follow the price, in the order in which they began to. */
+    /** Active trailing stops, in the order in which they started trailing. */
     final List<ModelOrder> followers = new ArrayList<>();
     /** Lists whose working orders were filled, and whose others are placed next. */
     final List<ModelList> due = new ArrayList<>();

@@ -51,7 +51,7 @@ final class ModelOrder
     boolean isPending;
     /** Basis points that the price must come back, 0 for an order that does not follow it. */
     int trailingBps;
-    /** Since it began to follow the price. */
+    /** Best price since the order started trailing. */
     long bestTicks = NULL_VALUE;
     boolean isTriggered;
     /** By quote quantity, and what is left does not buy one lot. */

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.fail;
  * system properties; the long run is
  * <pre>
  * mvn -pl cluster-node -am test -Dtest=OracleTest -Dsurefire.failIfNoSpecifiedTests=false \
- * -Dlockstep.seed=1000 -Dlockstep.seeds=500 -Dlockstep.commands=20000 -Dlockstep.audit=1
+ *     -Dlockstep.seed=1000 -Dlockstep.seeds=500 -Dlockstep.commands=20000 -Dlockstep.audit=1
  * </pre>
  * A mismatch is reported with its seed, the last commands, and a minimised command list that reproduces it.
  */

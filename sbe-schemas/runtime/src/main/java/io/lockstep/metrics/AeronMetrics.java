@@ -40,71 +40,72 @@ public final class AeronMetrics
     private static void archive()
     {
         add(AeronCounters.ARCHIVE_ERROR_COUNT_TYPE_ID, "archive_error_count", "Errors in the archive.");
-        add(AeronCounters.ARCHIVE_CONTROL_SESSIONS_TYPE_ID, "archive_control_sessions", "Clients of the archive.");
+        add(AeronCounters.ARCHIVE_CONTROL_SESSIONS_TYPE_ID, "archive_control_sessions", "Open control sessions.");
         add(AeronCounters.ARCHIVE_MAX_CYCLE_TIME_TYPE_ID, "archive_max_cycle_time",
-            "Longest round of the archive's thread since its start, ns.");
+            "Longest duty cycle of the archive's thread since its start, ns.");
         add(AeronCounters.ARCHIVE_CYCLE_TIME_THRESHOLD_EXCEEDED_TYPE_ID, "archive_cycle_time_threshold_exceeded",
-            "Rounds of the archive's thread that took too long.");
+            "Duty cycles of the archive's thread that exceeded the threshold.");
         add(AeronCounters.ARCHIVE_RECORDER_MAX_WRITE_TIME_TYPE_ID, "archive_recorder_max_write_time",
             "Longest write to the disk since the start, ns.");
         add(AeronCounters.ARCHIVE_RECORDER_TOTAL_WRITE_BYTES_TYPE_ID, "archive_recorder_total_write_bytes",
-            "Bytes that were written to the disk.");
+            "Bytes written to recordings.");
         add(AeronCounters.ARCHIVE_RECORDER_TOTAL_WRITE_TIME_TYPE_ID, "archive_recorder_total_write_time",
-            "Time that writing to the disk took, ns.");
+            "Total time of disk writes, ns.");
         add(AeronCounters.ARCHIVE_REPLAYER_MAX_READ_TIME_TYPE_ID, "archive_replayer_max_read_time",
             "Longest read from the disk since the start, ns.");
         add(AeronCounters.ARCHIVE_REPLAYER_TOTAL_READ_BYTES_TYPE_ID, "archive_replayer_total_read_bytes",
-            "Bytes that were read from the disk.");
+            "Bytes read for replays.");
         add(AeronCounters.ARCHIVE_REPLAYER_TOTAL_READ_TIME_TYPE_ID, "archive_replayer_total_read_time",
-            "Time that reading from the disk took, ns.");
+            "Total time of disk reads, ns.");
         add(AeronCounters.ARCHIVE_RECORDING_SESSION_COUNT_TYPE_ID, "archive_recording_session_count",
-            "Streams that are being recorded.");
+            "Active recording sessions.");
         add(AeronCounters.ARCHIVE_REPLAY_SESSION_COUNT_TYPE_ID, "archive_replay_session_count",
-            "Recordings that are being read.");
+            "Active replay sessions.");
     }
 
     private static void cluster()
     {
         add(AeronCounters.CLUSTER_CONSENSUS_MODULE_STATE_TYPE_ID, "cluster_consensus_module_state",
-            "1: active, 2: suspended, 3: taking a snapshot, 4 and more: ending.");
+            "1: active, 2: suspended, 3: taking a snapshot, 4 and above: shutting down.");
         add(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID, "cluster_node_role", "0: follower, 1: candidate, 2: leader.");
         add(AeronCounters.CLUSTER_CONTROL_TOGGLE_TYPE_ID, "cluster_control_toggle",
-            "What an administrator has asked of the cluster; 1: nothing.");
+            "Pending control request to the cluster, such as a snapshot; 1: none.");
         add(AeronCounters.NODE_CONTROL_TOGGLE_TYPE_ID, "node_control_toggle",
-            "What an administrator has asked of this node; 1: nothing.");
+            "Pending control request to this node; 1: none.");
         add(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, "cluster_commit_position",
-            "Bytes of the log that a majority has.");
+            "Raft commit position: bytes of the log that a majority has recorded.");
         add(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, "cluster_snapshot_counter",
             "Snapshots since the node started.");
-        add(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, "cluster_election_state", "17: no election is running.");
+        add(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, "cluster_election_state", "Raft election state; 17: none.");
         add(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, "cluster_election_count",
             "Elections since the node started.");
         add(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, "cluster_leadership_term_id",
-            "Number of the leader's term; each election adds 1.");
+            "Current Raft term; each election adds 1.");
         add(AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID, "cluster_consensus_module_error_count",
             "Errors in the consensus module.");
         add(AeronCounters.CLUSTER_CLUSTERED_SERVICE_ERROR_COUNT_TYPE_ID, "cluster_clustered_service_error_count",
             "Errors in the exchange service.");
         add(AeronCounters.CLUSTER_CLIENT_TIMEOUT_COUNT_TYPE_ID, "cluster_client_timeout_count",
-            "Sessions that ended because their client fell silent.");
+            "Client sessions that timed out.");
         add(AeronCounters.CLUSTER_MAX_CYCLE_TIME_TYPE_ID, "cluster_max_cycle_time",
-            "Longest round of the consensus module since its start, ns.");
+            "Longest duty cycle of the consensus module since its start, ns.");
         add(AeronCounters.CLUSTER_CYCLE_TIME_THRESHOLD_EXCEEDED_TYPE_ID, "cluster_cycle_time_threshold_exceeded",
-            "Rounds of the consensus module that took too long.");
+            "Duty cycles of the consensus module that exceeded the threshold.");
         add(AeronCounters.CLUSTER_CLUSTERED_SERVICE_MAX_CYCLE_TIME_TYPE_ID, "cluster_clustered_service_max_cycle_time",
-            "Longest round of the exchange service since its start, ns.");
+            "Longest duty cycle of the exchange service since its start, ns.");
         add(AeronCounters.CLUSTER_CLUSTERED_SERVICE_CYCLE_TIME_THRESHOLD_EXCEEDED_TYPE_ID,
             "cluster_clustered_service_cycle_time_threshold_exceeded",
-            "Rounds of the exchange service that took too long.");
+            "Duty cycles of the exchange service that exceeded the threshold.");
         add(AeronCounters.CLUSTER_TOTAL_MAX_SNAPSHOT_DURATION_TYPE_ID, "cluster_total_max_snapshot_duration",
             "Longest snapshot of the whole cluster since the node started, ns.");
         add(AeronCounters.CLUSTER_TOTAL_SNAPSHOT_DURATION_THRESHOLD_EXCEEDED_TYPE_ID,
-            "cluster_total_snapshot_duration_threshold_exceeded", "Snapshots of the whole cluster that took too long.");
+            "cluster_total_snapshot_duration_threshold_exceeded",
+            "Snapshots of the whole cluster that exceeded the duration threshold.");
         add(AeronCounters.CLUSTERED_SERVICE_MAX_SNAPSHOT_DURATION_TYPE_ID, "clustered_service_max_snapshot_duration",
             "Longest snapshot of the exchange service since its start, ns.");
         add(AeronCounters.CLUSTERED_SERVICE_SNAPSHOT_DURATION_THRESHOLD_EXCEEDED_TYPE_ID,
             "clustered_service_snapshot_duration_threshold_exceeded",
-            "Snapshots of the exchange service that took too long.");
+            "Snapshots of the exchange service that exceeded the duration threshold.");
     }
 
     private static void add(final int typeId, final String name, final String help)

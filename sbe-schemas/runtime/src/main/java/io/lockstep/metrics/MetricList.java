@@ -78,7 +78,7 @@ public final class MetricList
     /** Returns the content of {@link #help} as a Markdown table. */
     public String markdown()
     {
-        final StringBuilder text = new StringBuilder("| metric | type | what it means |\n|---|---|---|\n");
+        final StringBuilder text = new StringBuilder("| metric | type | description |\n|---|---|---|\n");
         for (final Metric metric : byName.values())
         {
             text.append("| `").append(metric.name()).append(labels(metric)).append("` | ").append(type(metric))

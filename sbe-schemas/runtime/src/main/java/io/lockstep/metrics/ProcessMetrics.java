@@ -24,26 +24,26 @@ public final class ProcessMetrics
 {
     private static final MetricList LIST = new MetricList();
     private static final Metric MEMORY_USED =
-        LIST.gauge("jvm_memory_used_bytes", "Memory that the JVM uses, heap or nonheap.", "area");
+        LIST.gauge("jvm_memory_used_bytes", "JVM memory in use, heap or nonheap.", "area");
     private static final Metric MEMORY_MAX =
-        LIST.gauge("jvm_memory_max_bytes", "Memory that the JVM may use; without a limit there is no value.", "area");
+        LIST.gauge("jvm_memory_max_bytes", "Limit of JVM memory; absent for an area without a limit.", "area");
     private static final Metric GC = LIST.add(new Metric(
         "jvm_gc_collection_seconds", Metric.Type.SUMMARY,
-        "Time that the garbage collector took. The process stands still for most of it.", List.of("gc")));
+        "Time spent in garbage collection. The process is paused for most of it.", List.of("gc")));
     private static final Metric THREADS = LIST.gauge("jvm_threads_current", "Threads of the JVM.");
-    private static final Metric CPU = LIST.counter("process_cpu_seconds_total", "Processor time that was used.");
+    private static final Metric CPU = LIST.counter("process_cpu_seconds_total", "CPU time used.");
     private static final Metric STARTED =
         LIST.gauge("process_start_time_seconds", "When the process started, in seconds since the epoch.");
     private static final Metric OPEN_FILES = LIST.gauge("process_open_fds", "Open files and sockets.");
-    private static final Metric MAX_FILES = LIST.gauge("process_max_fds", "How many may be open.");
+    private static final Metric MAX_FILES = LIST.gauge("process_max_fds", "Limit of open files and sockets.");
     private static final Metric RESIDENT =
-        LIST.gauge("process_resident_memory_bytes", "Memory that the process holds, beside the heap too.");
+        LIST.gauge("process_resident_memory_bytes", "Resident memory, off-heap memory included.");
     private static final Metric DISK_FREE =
-        LIST.gauge("lockstep_disk_free_bytes", "Free space where a folder of the process is.", "folder");
+        LIST.gauge("lockstep_disk_free_bytes", "Free space on the file system of a data folder.", "folder");
     private static final Metric DISK_SIZE =
-        LIST.gauge("lockstep_disk_size_bytes", "Size of the file system that a folder of the process is on.", "folder");
+        LIST.gauge("lockstep_disk_size_bytes", "Size of the file system of a data folder.", "folder");
     private static final Metric FOLDER_SIZE =
-        LIST.gauge("lockstep_folder_bytes", "Size of all files in a folder of the process.", "folder");
+        LIST.gauge("lockstep_folder_bytes", "Total size of the files in a data folder.", "folder");
 
     private static final Path MEMORY_PAGES = Path.of("/proc/self/statm");
     private static final int PAGE_BYTES = 4096;

@@ -31,7 +31,7 @@ public record KeyLine(String name, String secret)
         }
         if (!Typed.withoutComment(secret).equals(secret))
         {
-            throw new SettingsException(file + ": has a comment behind the secret; write it on a line of its own");
+            throw new SettingsException(file + ": has a comment after the secret; put it on its own line");
         }
         return new KeyLine(Typed.trimmed(line.substring(0, colon)), secret);
     }

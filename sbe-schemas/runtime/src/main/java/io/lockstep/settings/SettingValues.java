@@ -29,7 +29,7 @@ public final class SettingValues
             {
                 final Setting<?> similar = settings.findSimilar(entry.key());
                 refusals.add(entry.refusal("unknown key; " +
-                    (null == similar ? "see --help for those there are" : "did you mean " + similar.name() + "?"))
+                    (null == similar ? "see --help for the valid keys" : "did you mean " + similar.name() + "?"))
                     .getMessage());
             }
         }
@@ -52,7 +52,7 @@ public final class SettingValues
 
     private void takeFormer(final Setting<?> successor, final PropertiesText.Entry entry)
     {
-        warnings.add(entry.refusal("is called " + successor.name() + "; the old name works too").getMessage());
+        warnings.add(entry.refusal("was renamed to " + successor.name() + "; the old name still works").getMessage());
         entries.put(successor, entry);
     }
 
@@ -61,7 +61,7 @@ public final class SettingValues
         final PropertiesText.Entry earlier = entries.put(setting, entry);
         if (null != earlier)
         {
-            warnings.add(entry.refusal("is given twice; this value counts").getMessage());
+            warnings.add(entry.refusal("is set twice; this value wins").getMessage());
         }
     }
 

@@ -173,7 +173,7 @@ public final class Settings
     /** Returns the content of {@link #help} as a Markdown table. */
     public String markdown()
     {
-        final StringBuilder text = new StringBuilder("| key | default | what it is for | value |\n|---|---|---|---|\n");
+        final StringBuilder text = new StringBuilder("| key | default | description | value |\n|---|---|---|---|\n");
         for (final Setting<?> setting : byName.values())
         {
             final String preset = setting.defaultText();

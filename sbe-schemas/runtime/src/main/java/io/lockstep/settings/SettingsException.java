@@ -31,7 +31,7 @@ public final class SettingsException extends IllegalArgumentException
         }
         if (cause instanceof AccessDeniedException)
         {
-            return "this user has no right to";
+            return "permission denied";
         }
         return Files.isDirectory(file) ? "it is a folder" : cause.getMessage();
     }

@@ -55,13 +55,13 @@ public final class StoreAccess
         public Keys(final Settings settings, final String store)
         {
             keyFile = settings.addOptional(store + ".key.file", Rule.readableFile(), "none",
-                "one line <user>:<password>; without it nobody logs on");
+                "file with one line <user>:<password>; without it no password is sent");
             tls = settings.add(store + ".tls", Rule.choice(Switch.class), "off",
-                "on: encrypted, and only with hosts whose certificate has their name");
-            authoritiesFile = settings.addOptional(store + ".tls.ca.file", Rule.readableFile(), "those Java trusts",
-                "PEM certificates of who may sign those of the hosts");
+                "on: use TLS, and verify each server's certificate and host name");
+            authoritiesFile = settings.addOptional(store + ".tls.ca.file", Rule.readableFile(), "Java's trust store",
+                "PEM certificates of the CAs that may sign the servers' certificates");
             certificateFile = settings.addOptional(store + ".tls.certificate.file", Rule.readableFile(), "none",
-                "PEM certificates of this process, own first, for a store that asks for them");
+                "PEM client certificate chain for mutual TLS, leaf certificate first");
             certificateKeyFile = settings.addOptional(store + ".tls.key.file", Rule.readableFile(), "none",
                 "PEM private key of the first of them, PKCS#8");
         }

@@ -68,7 +68,7 @@ public final class TextFile
             final byte[] bytes = input.readNBytes(MAX_LENGTH + 1);
             if (bytes.length > MAX_LENGTH)
             {
-                throw new SettingsException(file + ": is larger than 64 MiB, so it is no configuration or key file");
+                throw new SettingsException(file + ": exceeds the limit of 64 MiB for configuration and key files");
             }
             return decode(file.toString(), bytes);
         }
@@ -91,7 +91,7 @@ public final class TextFile
         final String text = StandardCharsets.UTF_8 == charset ? decodeUtf8(bytes) : decodeUtf16(name, bytes, charset);
         if (text.indexOf('\0') >= 0)
         {
-            throw new SettingsException(name + ": is no text: it contains zero bytes. Save it as UTF-8");
+            throw new SettingsException(name + ": is not text: it contains zero bytes. Save it as UTF-8");
         }
         return new TextFile(name, charset, text);
     }
@@ -104,7 +104,7 @@ public final class TextFile
         }
         catch (final CharacterCodingException ex)
         {
-            throw new SettingsException(name + ": is damaged UTF-16. Save it as UTF-8");
+            throw new SettingsException(name + ": is not valid UTF-16. Save it as UTF-8");
         }
     }
 

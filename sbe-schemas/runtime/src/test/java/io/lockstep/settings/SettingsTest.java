@@ -110,7 +110,7 @@ class SettingsTest
         "stores=a:65536     | stores: must be host:port,host:port,..., not a:65536 (x, line 2)",
         "key.file=/no/such  | key.file: must be a file that can be read, not /no/such (x, line 2)",
         "htp.host=a         | htp.host: unknown key; did you mean http.host? (x, line 2)",
-        "colour=red         | colour: unknown key; see --help for those there are (x, line 2)",
+        "colour=red         | colour: unknown key; see --help for the valid keys (x, line 2)",
         "data.dir=/no #1    | data.dir: ends with what looks like a comment: /no #1; write the comment on a line " +
             "of its own, or \\# for a # that belongs to the value (x, line 2)",
         "centre=one  # c    | centre: ends with what looks like a comment: one  # c; write the comment on a line " +
@@ -124,7 +124,7 @@ class SettingsTest
     void shouldNameAllMistakesAtOnce() throws IOException
     {
         assertEquals(
-            "colour: unknown key; see --help for those there are (x, line 3)\n" +
+            "colour: unknown key; see --help for the valid keys (x, line 3)\n" +
             "wait.ms: must be a whole number of ms from 0 to 100, not x (x, line 2)",
             refusal("wait.ms=x\ncolour=red").replace(System.lineSeparator(), "\n"));
         Files.writeString(file, "");
@@ -152,7 +152,8 @@ class SettingsTest
         final SettingValues values = read("Patience=7");
         assertEquals(7, values.getInt(wait));
         assertEquals(
-            List.of("Patience: is called wait.ms; the old name works too (" + file + ", line 2)"), values.warnings());
+            List.of("Patience: was renamed to wait.ms; the old name still works (" + file + ", line 2)"),
+            values.warnings());
         assertEquals(8, read("wait.ms=8\npatience=7").getInt(wait));
     }
 
@@ -161,7 +162,7 @@ class SettingsTest
     {
         final SettingValues values = read("idle=spin\nidle=park\n");
         assertEquals(Idle.PARK, values.get(idle));
-        assertEquals(List.of("idle: is given twice; this value counts (" + file + ", line 3)"), values.warnings());
+        assertEquals(List.of("idle: is set twice; this value wins (" + file + ", line 3)"), values.warnings());
     }
 
     @Test

@@ -27,22 +27,22 @@ import java.util.concurrent.Callable;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Measure the core beside exchange-core 0.5.3: the same streams, in one go, engines taking turns run by run, " +
-            "each in a process of its own on the same Java with the same collector and heap.",
+        "Benchmark the core against exchange-core 0.5.3 on the same command streams. Each engine has its own " +
+            "process with the same Java, collector and heap, and their runs are interleaved.",
         "",
-        "balances     without fees: are both engines' final balances equal for every account and currency",
-        "throughput   whole core and inline exchange-core over single-1m, many pairs, a deep book, many trades",
-        "books        the same with our events told to nobody: exchange-core tells of none",
-        "journal      the same promises: our events recorded on disk, exchange-core with its own journal there",
-        "pipeline     whole core and exchange-core's pipeline of threads, the same streams",
+        "balances     checks that without fees both engines end with the same balances",
+        "throughput   the whole core against single-threaded exchange-core",
+        "books        as throughput, with the core's events disabled",
+        "journal      the core's events recorded on disk, against exchange-core with its journal",
+        "pipeline     the whole core against exchange-core's multi-threaded pipeline",
         "latency      service time by kind of command",
-        "depth, distance, instruments   cost per command as the book deepens, prices spread, pairs multiply",
-        "sweep        one order that takes 100,000",
+        "depth, distance, instruments   cost per command by book depth, price range and instruments",
+        "sweep        one order that fills 100,000 resting orders",
         "capacity     10 million orders and 1 million accounts in 4 GiB",
-        "profile      where our core spends its time",
+        "profile      the core's hottest methods",
         "",
-        "Results are kept per Java and part in one CSV file; what is measured again is replaced. Table and plot are " +
-            "made of all that there is.",
+        "Results are stored in one CSV file by Java version and part, and a new measurement replaces the old one. " +
+            "The table and the plot show all stored results.",
         ""})
 public final class BenchCore implements Callable<Integer>
 {
@@ -61,10 +61,10 @@ public final class BenchCore implements Callable<Integer>
     }
 
     @Option(names = "--part", paramLabel = "PART", split = ",", description =
-        "What to measure: ${COMPLETION-CANDIDATES}; default all.")
+        "Parts to run: ${COMPLETION-CANDIDATES}; default all.")
     private List<Part> parts = List.of(Part.values());
 
-    @Option(names = "--stream", paramLabel = "NAME", split = ",", description = "Only these streams of the parts.")
+    @Option(names = "--stream", paramLabel = "NAME", split = ",", description = "Run only these streams.")
     private List<String> only = List.of();
 
     @Option(names = "--single-1m", paramLabel = "FILE", description =
@@ -73,14 +73,14 @@ public final class BenchCore implements Callable<Integer>
     private Path given;
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "7", description =
-        "Rounds that count; default ${DEFAULT-VALUE}.")
+        "Measured rounds; default ${DEFAULT-VALUE}.")
     private int roundCount;
 
     @Option(names = "--warm-up", paramLabel = "N", defaultValue = "4", description =
-        "Rounds before; default ${DEFAULT-VALUE}.")
+        "Warm-up rounds; default ${DEFAULT-VALUE}.")
     private int warmUpCount;
 
-    @Option(names = "--java", paramLabel = "HOME", description = "The Java that is measured; default this one.")
+    @Option(names = "--java", paramLabel = "HOME", description = "Java home to measure; default this one.")
     private Path javaHome = Path.of(System.getProperty("java.home"));
 
     @Option(names = {"--exchange-core-classpath", "--peer-classpath"}, paramLabel = "PATH", required = true,
@@ -92,7 +92,7 @@ public final class BenchCore implements Callable<Integer>
     private Path work;
 
     @Option(names = "--publish", paramLabel = "DIR", description =
-        "Write table, plot and CSV of all results there, into performance.md and performance/, and measure nothing.")
+        "Instead of measuring, write the stored results to performance.md and performance/ in DIR.")
     private Path published;
 
     @Spec
@@ -221,7 +221,7 @@ public final class BenchCore implements Callable<Integer>
         final Path release = javaHome.resolve("release");
         if (!Files.exists(release))
         {
-            throw new ParameterException(spec.commandLine(), "--java " + javaHome + ": no Java is there");
+            throw new ParameterException(spec.commandLine(), "--java " + javaHome + ": not a Java home");
         }
         final String version = Files.readString(release).replaceAll("(?s).*JAVA_VERSION=\"([0-9]+).*", "$1");
         return Integer.parseInt(version);

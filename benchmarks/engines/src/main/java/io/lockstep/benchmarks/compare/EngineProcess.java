@@ -49,7 +49,7 @@ final class EngineProcess implements AutoCloseable
         final String line = out.readLine();
         if (null == line)
         {
-            throw new IOException(engine.key() + " ended; what it said is on standard error");
+            throw new IOException(engine.key() + " exited; see its standard error");
         }
         return line;
     }

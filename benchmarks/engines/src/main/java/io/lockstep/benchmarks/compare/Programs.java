@@ -24,7 +24,7 @@ final class Programs
             final int code = process.waitFor();
             if (0 != code)
             {
-                throw new IOException(String.join(" ", command) + " ended with " + code + " after " + lines);
+                throw new IOException(String.join(" ", command) + " exited with " + code + ", output " + lines);
             }
             return lines;
         }

@@ -54,14 +54,14 @@ final class Report
                 .append(machine(java, "os")).append(", ").append(machine(java, "java")).append(".\n\n")
                 .append("| | our core | exchange-core | ratio |\n|---|---|---|---|\n");
             rows(java, Part.THROUGHPUT, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.THROUGHPUT, ", one by one", "cpu_ns", Engine.CORE_ONE_BY_ONE, Engine.EXCHANGE_CORE, table);
+            rows(java, Part.THROUGHPUT, ", no prefetch", "cpu_ns", Engine.CORE_ONE_BY_ONE, Engine.EXCHANGE_CORE, table);
             rows(java, Part.THROUGHPUT, ", random ids", "cpu_ns", Engine.CORE_RANDOM_IDS, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.BOOKS, ", nobody told", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
+            rows(java, Part.BOOKS, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
             rows(java, Part.JOURNAL, ", on disk", "wall_ns",
                 Engine.CORE_RECORDED, Engine.EXCHANGE_CORE_JOURNAL, table);
             rows(java, Part.PIPELINE, ", their threads", "wall_ns", Engine.CORE, Engine.EXCHANGE_CORE_PIPELINE, table);
             rows(java, Part.SWEEP, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.SWEEP, ", nobody told", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
+            rows(java, Part.SWEEP, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
             serviceTimes(java, table);
             for (final String name : results.values(java, Part.CAPACITY.key(), "", "", "heap_used_mb.changes"))
             {

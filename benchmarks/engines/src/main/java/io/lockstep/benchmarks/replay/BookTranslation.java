@@ -67,7 +67,7 @@ final class BookTranslation extends NoEvents
             translate();
             if (RejectCode.NONE != refusedCode)
             {
-                refusal = "record " + message + ": the core refused it: " + refusedCode;
+                refusal = "record " + message + ": the core rejected the command: " + refusedCode;
             }
         }
         return this;
@@ -82,7 +82,7 @@ final class BookTranslation extends NoEvents
             case BookMessages.NEW:
                 if (null != ourId)
                 {
-                    throw messages.bad(message, "orderId", "a new order's must not rest already", theirId);
+                    throw messages.bad(message, "orderId", "must not be the id of a resting order", theirId);
                 }
                 lines.add(NEW_ACK, messages.seq(message), messages.side(message), theirId, messages.price(message),
                     messages.quantity(message));

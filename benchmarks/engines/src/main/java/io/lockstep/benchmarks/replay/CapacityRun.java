@@ -132,7 +132,7 @@ public final class CapacityRun
         // A cancel may target an order that was filled in the meantime.
         if (RejectCode.NONE != outcome.code() && RejectCode.ORDER_ALREADY_CLOSED != outcome.code())
         {
-            throw new IllegalStateException("command " + commandCount + " was refused: " + outcome.code());
+            throw new IllegalStateException("command " + commandCount + " was rejected: " + outcome.code());
         }
     }
 

@@ -94,7 +94,7 @@ final class CommandReplay
             if (0 == count)
             {
                 throw BadInput.of(file.resolveSibling(ExpectedValues.FILE_NAME),
-                    "must hold at least one name=value line of what is printed here");
+                    "must hold at least one name=value line for a value that replay prints");
             }
             result.checked(count);
             result.differs(values.firstDifference(result.values()));

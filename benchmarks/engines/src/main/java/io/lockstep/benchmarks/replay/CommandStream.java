@@ -169,7 +169,7 @@ public final class CommandStream
             final String place = "symbol " + symbol;
             if (!symbolIds.add(symbolId(symbol)))
             {
-                throw BadInput.of(file, place, "symbolId", "must be another one than all before", symbolId(symbol));
+                throw BadInput.of(file, place, "symbolId", "must be unique", symbolId(symbol));
             }
             final int type = buffer.getInt(symbolAt(symbol) + 4);
             if (0 != type)

@@ -26,7 +26,7 @@ public final class CoreWorker
         final int benchStart = replay.translation().benchStart();
         if (InstrumentRules.FULL != IsolatedCore.fittingRules(commands, benchStart, streamFile))
         {
-            throw new IllegalStateException("fees or filters refuse a command of " + streamFile);
+            throw new IllegalStateException("fees or filters reject a command of " + streamFile);
         }
         try (IsolatedCore core = new IsolatedCore(commands, benchStart, streamFile,
             CoreMode.valueOf(arguments[0].toUpperCase(Locale.ROOT)), InstrumentRules.FULL))

@@ -68,7 +68,7 @@ final class PastOrders
     {
         if (RejectCode.NONE != code)
         {
-            throw new IllegalStateException("the core refused an order of its past: " + code);
+            throw new IllegalStateException("the core rejected a preloaded command: " + code);
         }
     }
 }

@@ -25,27 +25,26 @@ import java.util.concurrent.Callable;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Run a file of another engine's commands through the core, compare what happens with what is expected of it, " +
-            "and time the core.",
+        "Run another engine's command file through the core, compare the outcome with the expected results, and " +
+            "time the core.",
         "",
-        "The format is found out by the file's first eight bytes:",
-        "XCMDSTR1  commands of exchange-core. Compared are the values in expected.txt, the records of " +
-            "expected-events.bin and the rows of expected-{l2,l3,balances}.csv, as far as they lie beside it. Fees " +
-            "per lot, reserve prices and so the balances are exchange-core's own: an adapter works them out from " +
-            "our core's trades.",
-        "MEBW_001  messages to one book. Compared are the canonical lines in NAME.expected.txt and their SHA-256 " +
-            "in hashes.csv beside it.",
+        "The file's first eight bytes select the format:",
+        "XCMDSTR1  commands of exchange-core. The outcome is compared with expected.txt, expected-events.bin and " +
+            "expected-{l2,l3,balances}.csv, where these exist in the same folder. An adapter computes " +
+            "exchange-core's per-lot fees, reserve prices and balances from the core's trades.",
+        "MEBW_001  messages to a single order book. The canonical output is compared with NAME.expected.txt, and " +
+            "its SHA-256 with hashes.csv.",
         "",
-        "Then speed: the part after setup and fill through the whole core, events encoded and hashed into memory, " +
-            "over fresh state each run, JIT warmed up by whole runs; the median, with the fastest and slowest. Fees, " +
-            "price band and least notional are on (speed.rules=full) unless they would refuse a command of the " +
-            "stream (plain). Decoding commands is not in it.",
+        "Timing covers the commands after setup and fill, through the whole core, with events encoded and hashed " +
+            "into memory. It excludes command decoding. Each run starts from fresh state, after warm-up runs; the " +
+            "median, minimum and maximum are printed. Fees, price band and minimum notional are on " +
+            "(speed.rules=full) unless they would reject a command of the stream (plain).",
         ""},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-        "0:all that is expected is equal, or nothing is expected",
-        "1:something is different: standard error names the first difference",
-        "2:bad input or usage: standard error names file, place, field and rule"})
+        "0:the outcome matches the expected results, or there are none",
+        "1:the outcome differs: standard error names the first difference",
+        "2:bad input or usage: standard error names the file, position, field and rule"})
 public final class Replay implements Callable<Integer>
 {
     private static final int EQUAL = 0;
@@ -57,7 +56,7 @@ public final class Replay implements Callable<Integer>
     private Path file;
 
     @Option(names = "--warm-up", paramLabel = "N", defaultValue = "3", description =
-        "Whole runs before the clock counts; default ${DEFAULT-VALUE}.")
+        "Untimed warm-up runs; default ${DEFAULT-VALUE}.")
     private int warmUpCount;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5", description =
@@ -65,9 +64,8 @@ public final class Replay implements Callable<Integer>
     private int runCount;
 
     @Option(names = "--zero-fee-balances", paramLabel = "FILE", description = {
-        "Compare our core's own balances, too, with those that exchange-core has after the same commands without " +
-            "fees: lines of uid,currency,free,locked after a heading. bench core --part balances makes and compares " +
-            "them."})
+        "Also compare the core's own balances with exchange-core's after the same commands without fees. FILE has a " +
+            "header, then lines of uid,currency,free,locked. bench core --part balances does this automatically."})
     private Path balancesFile;
 
     @Spec

@@ -72,7 +72,7 @@ final class StreamTranslation
             recorder.end(translate(command));
             if (RejectCode.NONE != listener.refusal())
             {
-                refusal = "record " + command + ": the core refused it: " + listener.refusal();
+                refusal = "record " + command + ": the core rejected the command: " + listener.refusal();
             }
         }
         benchStart = Math.min(benchStart, prepared.count());
@@ -180,7 +180,7 @@ final class StreamTranslation
         }
         else
         {
-            refusal = "record " + command + ": the core cancelled an order that is not open, or another's";
+            refusal = "record " + command + ": the core cancelled an order that is closed or another user's";
         }
     }
 
@@ -240,7 +240,7 @@ final class StreamTranslation
         }
         catch (final ArithmeticException ex)
         {
-            throw stream.bad(command, "size", "what the order holds must be less than 2^63", stream.size(command));
+            throw stream.bad(command, "size", "the order's hold must be less than 2^63", stream.size(command));
         }
     }
 

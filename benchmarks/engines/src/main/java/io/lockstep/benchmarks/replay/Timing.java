@@ -58,7 +58,7 @@ public final class Timing implements UnaryOperator<String>
         }
         if (0 != fingerprint && fingerprint != timed.fingerprint())
         {
-            throw new IllegalStateException("a run did not do what the run before did");
+            throw new IllegalStateException("the fingerprint differs from the previous run's");
         }
         fingerprint = timed.fingerprint();
         return answer.toString().trim();

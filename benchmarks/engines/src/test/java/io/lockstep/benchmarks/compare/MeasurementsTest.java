@@ -67,7 +67,7 @@ class MeasurementsTest
         final IOException failure = assertThrows(IOException.class, () ->
             measurements.takeTurns("throughput", StreamLibrary.GIVEN, Timing.RUN, Engine.CORE));
 
-        assertEquals("core ended; what it said is on standard error", failure.getMessage());
+        assertEquals("core exited; see its standard error", failure.getMessage());
     }
 
     @Test

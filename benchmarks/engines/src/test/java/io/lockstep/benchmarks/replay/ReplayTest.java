@@ -307,7 +307,7 @@ class ReplayTest
         "20|0|record 0: qty: must be at least 1, found 0",
         "40|0|record 0: price: must be at least 1, found 0",
         // The cancel names another order, so that the first still rests when its id comes again.
-        "72|99|record 2: orderId: a new order's must not rest already, found 1",
+        "72|99|record 2: orderId: must not be the id of a resting order, found 1",
     })
     void shouldNameTheFieldAndTheRuleOfABadBook(final int offset, final int value, final String said)
         throws IOException

@@ -128,7 +128,7 @@ final class MadeStream implements AutoCloseable
         exchange.execute(sequence, command);
         if (CommandResultCode.SUCCESS != command.resultCode)
         {
-            throw new IllegalStateException("made up a command that is refused: " + command);
+            throw new IllegalStateException("a generated command was rejected: " + command);
         }
         CommandEvents.feed(digests, sequence++, command);
         counts[phase]++;
