@@ -25,8 +25,8 @@ final class ExchangeState
     final Books books = new Books(memory);
     final OrderRegistry orders = new OrderRegistry(ubs, referenceData, memory);
     final OrderLists lists = new OrderLists();
-    final Countdowns countdowns = new Countdowns(ubs, ExchangeLimits.MAX_COUNTDOWNS);
-    final OrderRates orderRates = new OrderRates();
+    final DeadMansSwitches countdowns = new DeadMansSwitches(ubs, ExchangeLimits.MAX_COUNTDOWNS);
+    final OrderRateLimiter orderRates = new OrderRateLimiter();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
     /** Identifies the event chain; 0 before genesis. */

@@ -31,28 +31,28 @@ public final class ExchangeStateMachine
     private final ExchangeEvents events;
     private final ExchangeState state = new ExchangeState();
     private final CommandOutcome outcome = new CommandOutcome();
-    private final StateWalk walk = new StateWalk(state);
+    private final StateTraversal traversal = new StateTraversal(state);
     private final StateHasher hasher = new StateHasher();
-    private final OrderDesk orders;
-    private final OrderListDesk orderLists;
-    private final TrailingStopDesk trailingStops;
-    private final OrderSweep sweep;
-    private final InstrumentDesk instruments;
-    private final Treasury treasury;
-    private final Administration administration;
+    private final OrderCommandHandler orders;
+    private final OrderListHandler orderLists;
+    private final TrailingStopHandler trailingStops;
+    private final BulkCancelHandler bulkCancels;
+    private final InstrumentStatusHandler instruments;
+    private final MoneyCommandHandler money;
+    private final AdminCommandHandler administration;
     private final Lookahead lookahead = new Lookahead(state);
 
     public ExchangeStateMachine(final ExchangeEvents events)
     {
         this.events = events;
         final MatchingEngine engine = new MatchingEngine(state, events);
-        orders = new OrderDesk(state, engine, events, outcome);
-        orderLists = new OrderListDesk(state, engine, orders, events, outcome);
-        trailingStops = new TrailingStopDesk(state, engine, orders, events, outcome);
-        sweep = new OrderSweep(state, engine, events, outcome);
-        instruments = new InstrumentDesk(state, engine, sweep, events, outcome);
-        treasury = new Treasury(state, events, outcome);
-        administration = new Administration(state, sweep, events, outcome);
+        orders = new OrderCommandHandler(state, engine, events, outcome);
+        orderLists = new OrderListHandler(state, engine, orders, events, outcome);
+        trailingStops = new TrailingStopHandler(state, engine, orders, events, outcome);
+        bulkCancels = new BulkCancelHandler(state, engine, events, outcome);
+        instruments = new InstrumentStatusHandler(state, engine, bulkCancels, events, outcome);
+        money = new MoneyCommandHandler(state, events, outcome);
+        administration = new AdminCommandHandler(state, bulkCancels, events, outcome);
     }
 
     /**
@@ -63,8 +63,8 @@ public final class ExchangeStateMachine
     {
         state.nowNs = timeAt(timestampNs);
         state.transfers.expire(state.nowNs);
-        sweep.expireDue();
-        sweep.endCountdowns();
+        bulkCancels.expireDue();
+        bulkCancels.endCountdowns();
     }
 
     /** Returns the time that {@link #advanceTime} would set for this timestamp. */
@@ -89,7 +89,7 @@ public final class ExchangeStateMachine
         outcome.reset();
         if (state.isInitialised())
         {
-            return id == state.chainId ? outcome.duplicate() : refuse(RejectCode.ALREADY_EXISTS, NULL_VALUE);
+            return id == state.chainId ? outcome.duplicate() : reject(RejectCode.ALREADY_EXISTS, NULL_VALUE);
         }
         if (0 == id)
         {
@@ -168,7 +168,7 @@ public final class ExchangeStateMachine
         final RejectCode code = state.referenceData.checkAsset(asset);
         if (RejectCode.NONE != code)
         {
-            return refuse(code, NULL_VALUE, 0, asset.assetId());
+            return reject(code, NULL_VALUE, 0, asset.assetId());
         }
         state.referenceData.add(asset);
         events.onAssetCreated(asset);
@@ -194,7 +194,7 @@ public final class ExchangeStateMachine
         }
         if (RejectCode.NONE != code)
         {
-            return refuse(code, NULL_VALUE, definition.instrumentId(), 0);
+            return reject(code, NULL_VALUE, definition.instrumentId(), 0);
         }
         final Instrument instrument = state.referenceData.add(definition);
         state.open(instrument);
@@ -216,26 +216,26 @@ public final class ExchangeStateMachine
         if (null != known)
         {
             return known.feeGroupId() == feeGroupId && state.revenue != known.accountIndex() ?
-                outcome.duplicate() : refuse(RejectCode.ALREADY_EXISTS, accountId);
+                outcome.duplicate() : reject(RejectCode.ALREADY_EXISTS, accountId);
         }
         if (accountId < 1 || accountId > ExchangeLimits.MAX_ID || feeGroupId < 0)
         {
-            return refuse(RejectCode.INVALID_REFERENCE_DATA, accountId);
+            return reject(RejectCode.INVALID_REFERENCE_DATA, accountId);
         }
         if (state.ubs.accountCount() >= ExchangeLimits.MAX_ACCOUNTS)
         {
-            return refuse(RejectCode.BUSY, accountId);
+            return reject(RejectCode.BUSY, accountId);
         }
         events.onAccountCreated(state.ubs.createAccount(accountId, feeGroupId));
         return outcome;
     }
 
-    private CommandOutcome refuse(final RejectCode code, final long accountId)
+    private CommandOutcome reject(final RejectCode code, final long accountId)
     {
-        return refuse(code, accountId, 0, 0);
+        return reject(code, accountId, 0, 0);
     }
 
-    private CommandOutcome refuse(
+    private CommandOutcome reject(
         final RejectCode code, final long accountId, final int instrumentId, final int assetId)
     {
         events.onCommandRejected(code, accountId, NULL_VALUE, instrumentId, assetId, NO_REQUEST_ID);
@@ -244,13 +244,13 @@ public final class ExchangeStateMachine
 
     public CommandOutcome deposit(final MoneyCommand command)
     {
-        return begin() ? treasury.move(command, BalanceReason.DEPOSIT) : outcome;
+        return begin() ? money.move(command, BalanceReason.DEPOSIT) : outcome;
     }
 
     /** Withdraws in a single step. The outcome has the resulting balance. */
     public CommandOutcome withdraw(final MoneyCommand command)
     {
-        return begin() ? treasury.move(command, BalanceReason.WITHDRAWAL) : outcome;
+        return begin() ? money.move(command, BalanceReason.WITHDRAWAL) : outcome;
     }
 
     /** Places an order. A resent command is a duplicate, and its outcome has the order's current state. */
@@ -307,13 +307,13 @@ public final class ExchangeStateMachine
     /** Cancels an account's open orders. The outcome has their number. */
     public CommandOutcome massCancel(final MassCancel command)
     {
-        return begin() ? sweep.massCancel(command) : outcome;
+        return begin() ? bulkCancels.massCancel(command) : outcome;
     }
 
     /** Arms, restarts or disarms an account's dead man's switch. */
     public CommandOutcome cancelAllAfter(final CancelAllAfter command)
     {
-        return begin() ? sweep.cancelAllAfter(command) : outcome;
+        return begin() ? bulkCancels.cancelAllAfter(command) : outcome;
     }
 
     /** Cancels all open orders of an account whose last trading session has closed. Ignores an unknown account. */
@@ -322,7 +322,7 @@ public final class ExchangeStateMachine
         final int accountIndex = state.ubs.accountIndex(accountId);
         if (UBSCore.NO_ACCOUNT != accountIndex)
         {
-            sweep.cancelAll(accountIndex, 0, null, CloseReason.DISCONNECT);
+            bulkCancels.cancelAll(accountIndex, 0, null, CloseReason.DISCONNECT);
         }
     }
 
@@ -377,25 +377,25 @@ public final class ExchangeStateMachine
     /** Transfers between two accounts. The outcome has the payer's resulting balance. */
     public CommandOutcome transfer(final MoneyCommand command)
     {
-        return begin() ? treasury.move(command, BalanceReason.TRANSFER_OUT) : outcome;
+        return begin() ? money.move(command, BalanceReason.TRANSFER_OUT) : outcome;
     }
 
     /** First phase of a withdrawal: holds the amount. The outcome has the resulting balance. */
     public CommandOutcome holdWithdrawal(final MoneyCommand command)
     {
-        return begin() ? treasury.move(command, BalanceReason.WITHDRAWAL_HOLD) : outcome;
+        return begin() ? money.move(command, BalanceReason.WITHDRAWAL_HOLD) : outcome;
     }
 
     /** Second phase of a withdrawal: settles or releases the held amount. The outcome has the resulting balance. */
     public CommandOutcome completeWithdrawal(final WithdrawalCompletion command)
     {
-        return begin() ? treasury.complete(command) : outcome;
+        return begin() ? money.complete(command) : outcome;
     }
 
     /** Applies an administrator's correction. The outcome has the resulting balance. */
     public CommandOutcome adjustBalance(final MoneyCommand command)
     {
-        return begin() ? treasury.move(command, BalanceReason.ADJUSTMENT) : outcome;
+        return begin() ? money.move(command, BalanceReason.ADJUSTMENT) : outcome;
     }
 
     /** Looks up an order and returns it in the outcome. Emits no event. */
@@ -420,7 +420,7 @@ public final class ExchangeStateMachine
      */
     public BalanceReason withdrawalState(final long accountId, final RequestId transferId)
     {
-        return treasury.withdrawalState(accountId, transferId);
+        return money.withdrawalState(accountId, transferId);
     }
 
     /**
@@ -454,7 +454,7 @@ public final class ExchangeStateMachine
     /** Passes the whole state to a visitor, in the order that {@link StateVisitor} describes. This allocates. */
     public void visit(final StateVisitor visitor)
     {
-        walk.show(visitor);
+        traversal.visit(visitor);
     }
 
     /** Returns the accounts and balances. Callers outside the core must only read them. */
@@ -482,7 +482,7 @@ public final class ExchangeStateMachine
     /** Returns the off-heap bytes used by the records of accounts, balances and orders. */
     public long recordBytes()
     {
-        return state.ubs.recordBytes() + state.memory.recordBytes() + state.orders.ended().recordBytes();
+        return state.ubs.recordBytes() + state.memory.recordBytes() + state.orders.closed().recordBytes();
     }
 
     public int openOrderCount()

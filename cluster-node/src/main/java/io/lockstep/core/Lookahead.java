@@ -1,6 +1,6 @@
 package io.lockstep.core;
 
-import io.lockstep.core.book.BookLookahead;
+import io.lockstep.core.book.BookPrefetcher;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderRegistry;
@@ -9,7 +9,7 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Prefetches the records that upcoming commands will read; see {@link BookLookahead}. Announce the commands and call
+ * Prefetches the records that upcoming commands will read; see {@link BookPrefetcher}. Announce the commands and call
  * {@link #read} before applying them.
  * <p>
  * Prefetching changes no state, so announced commands may be invalid, never arrive, or differ between nodes.
@@ -18,12 +18,12 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 public final class Lookahead
 {
     /** Maximum number of commands announced between two calls of {@link #read}. */
-    public static final int MAX_COMMANDS = BookLookahead.MAX_COMMANDS;
+    public static final int MAX_COMMANDS = BookPrefetcher.MAX_COMMANDS;
 
     private final ExchangeState state;
     private final UBSCore ubs;
     private final OrderRegistry registry;
-    private final BookLookahead books;
+    private final BookPrefetcher books;
     private final Order order;
 
     /** Per announced new order: its account index, its client order id hash and its instrument's assets. */
@@ -40,14 +40,14 @@ public final class Lookahead
         this.state = state;
         ubs = state.ubs;
         registry = state.orders;
-        books = new BookLookahead(state.books, state.memory, registry.openById(), ubs);
+        books = new BookPrefetcher(state.books, state.memory, registry.openById(), ubs);
         order = state.memory.newView();
     }
 
     /** Whether the books are large enough for prefetching to save more than it costs. */
     public boolean isWorthwhile()
     {
-        return registry.openCount() >= BookLookahead.LEAST_ORDERS;
+        return registry.openCount() >= BookPrefetcher.LEAST_ORDERS;
     }
 
     /** Announces a new order. Reads only its account, instrument, side, price and client order id. */

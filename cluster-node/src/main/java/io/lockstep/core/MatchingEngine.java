@@ -4,7 +4,7 @@ import io.lockstep.core.book.BookSide;
 import io.lockstep.core.book.Books;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
-import io.lockstep.core.book.WaitingOrders;
+import io.lockstep.core.book.StopOrderBook;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
@@ -18,8 +18,8 @@ import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * Matches, triggers and closes the orders that {@link OrderDesk} has accepted. Matching follows price-time priority,
- * and trades happen at the maker's price.
+ * Matches, triggers and closes the orders that {@link OrderCommandHandler} has accepted. Matching follows
+ * price-time priority, and trades happen at the maker's price.
  */
 final class MatchingEngine
 {
@@ -35,8 +35,8 @@ final class MatchingEngine
     private final ExchangeEvents events;
     private final Settlement settlement;
     private final FillPlanner planner;
-    private final Contingencies contingencies;
-    private final PendingOrders pendingOrders;
+    private final ContingencyHandler contingencies;
+    private final PendingOrderActivator pendingOrders;
     private final BalanceLeg leg = new BalanceLeg();
     private final OrderDraft planned = new OrderDraft();
     private final Order maker;
@@ -50,8 +50,8 @@ final class MatchingEngine
         books = state.books;
         settlement = new Settlement(state);
         planner = new FillPlanner(state);
-        contingencies = new Contingencies(state, this, events);
-        pendingOrders = new PendingOrders(state, this, events);
+        contingencies = new ContingencyHandler(state, this, events);
+        pendingOrders = new PendingOrderActivator(state, this, events);
         maker = state.memory.newView();
         triggered = state.memory.newView();
     }
@@ -213,7 +213,7 @@ final class MatchingEngine
         {
             final long releasedAmount = heldFor(maker, lots);
             books.reduceShown(maker, lots, releasedAmount);
-            tellReduced(maker, lots, releasedAmount, CloseReason.SELF_TRADE);
+            releaseReduced(maker, lots, releasedAmount, CloseReason.SELF_TRADE);
             if (maker.isInList())
             {
                 contingencies.onExecuted(maker);
@@ -225,7 +225,7 @@ final class MatchingEngine
         }
         final long releasedAmount = heldFor(taker, lots);
         taker.onReduce(lots, releasedAmount);
-        tellReduced(taker, lots, releasedAmount, CloseReason.SELF_TRADE);
+        releaseReduced(taker, lots, releasedAmount, CloseReason.SELF_TRADE);
         return false;
     }
 
@@ -239,10 +239,10 @@ final class MatchingEngine
     {
         final long releasedAmount = heldFor(order, lots);
         books.reduce(order, lots, releasedAmount);
-        tellReduced(order, lots, releasedAmount, CloseReason.USER_REQUEST);
+        releaseReduced(order, lots, releasedAmount, CloseReason.USER_REQUEST);
     }
 
-    private void tellReduced(
+    private void releaseReduced(
         final Order order, final long lots, final long releasedAmount, final CloseReason reason)
     {
         ubs.release(order.payHandle(), releasedAmount, leg);
@@ -295,7 +295,7 @@ final class MatchingEngine
     /** Adds an untriggered stop order. A trailing stop without a stop price starts trailing at once. */
     void addWaiting(final Order order)
     {
-        final WaitingOrders waiting = books.waiting(order.instrumentId());
+        final StopOrderBook waiting = books.waiting(order.instrumentId());
         final boolean followsNow = 0 != order.trailingBps() && Quantities.NULL_VALUE == order.stopPriceTicks();
         if (followsNow)
         {
@@ -365,12 +365,12 @@ final class MatchingEngine
             order, order.owner().nextAccountSeq(), status, reason,
             ubs.assetId(order.payHandle()), releasedAmount, leg);
         final long orderId = order.orderId();
-        final boolean endsOthers = order.isInList() && CloseReason.ORDER_LIST != reason;
+        final boolean closesOthers = order.isInList() && CloseReason.ORDER_LIST != reason;
         remember(order, status, reason);
         state.orders.discard(order);
-        if (endsOthers)
+        if (closesOthers)
         {
-            contingencies.endOthers(orderId, OrderStatus.CANCELED == status ? status : OrderStatus.EXPIRED);
+            contingencies.closeOthers(orderId, OrderStatus.CANCELED == status ? status : OrderStatus.EXPIRED);
         }
     }
 
@@ -391,7 +391,7 @@ final class MatchingEngine
         }
         if (order.isInList())
         {
-            contingencies.onEnded(order, status);
+            contingencies.onClosed(order, status);
         }
         state.orders.end(order, status, reason);
     }
@@ -420,7 +420,7 @@ final class MatchingEngine
             pendingOrders.place(order);
             return;
         }
-        final WaitingOrders waiting = books.waiting(instrument.instrumentId());
+        final StopOrderBook waiting = books.waiting(instrument.instrumentId());
         if (0 == order.trailingBps() || waiting.isFollowing(order))
         {
             trigger(order, instrument);

@@ -54,8 +54,8 @@ final class OrderRules
         {
             return RejectCode.INSTRUMENT_NOT_TRADING;
         }
-        if (!OrderCombinations.isAllowed(command) ||
-            (null != replaced && !OrderCombinations.isAllowedAsReplacement(command)))
+        if (!OrderFieldValidator.isAllowed(command) ||
+            (null != replaced && !OrderFieldValidator.isAllowedAsReplacement(command)))
         {
             return RejectCode.INVALID_COMBINATION;
         }
@@ -97,7 +97,7 @@ final class OrderRules
     /** Runs the checks of a pending order that do not depend on the market. Sets the draft's prices and quantities. */
     RejectCode checkLater(final PlaceOrder command, final OrderDraft draft)
     {
-        if (!OrderCombinations.isAllowed(command))
+        if (!OrderFieldValidator.isAllowed(command))
         {
             return RejectCode.INVALID_COMBINATION;
         }

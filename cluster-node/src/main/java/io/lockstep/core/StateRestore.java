@@ -39,7 +39,7 @@ public final class StateRestore
     private boolean isPending;
     private boolean isDue;
     private boolean isFollowing;
-    private long followerBestTicks;
+    private long trailingBestTicks;
     private final Order order;
     private final LongArrayList openOrderIds = new LongArrayList();
     private final long[] expectedNetDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];
@@ -142,7 +142,7 @@ public final class StateRestore
     {
         this.trailingBps = trailingBps;
         this.isFollowing = isFollowing;
-        this.followerBestTicks = bestTicks;
+        this.trailingBestTicks = bestTicks;
     }
 
     /**
@@ -184,7 +184,7 @@ public final class StateRestore
         else if (isFollowing)
         {
             isFollowing = false;
-            state.books.waiting(order.instrumentId()).restoreFollower(order, followerBestTicks);
+            state.books.waiting(order.instrumentId()).restoreTrailing(order, trailingBestTicks);
         }
         else if (order.isWaiting())
         {

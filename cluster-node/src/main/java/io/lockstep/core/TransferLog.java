@@ -84,12 +84,12 @@ final class TransferLog
         final long hash = transferId.hash(accountId);
         for (int slot = byTransferId.first(hash); HashIndex.MISSING != slot; slot = byTransferId.next(hash, slot))
         {
-            final int place = (int)(positionOf(byTransferId.reference(slot)) - head);
-            copyId(place, scratchId);
-            if (accountId(place) == accountId && scratchId.isSame(transferId) &&
-                (COMMAND != kind(place)) == isCompletion)
+            final int index = (int)(positionOf(byTransferId.reference(slot)) - head);
+            copyId(index, scratchId);
+            if (accountId(index) == accountId && scratchId.isSame(transferId) &&
+                (COMMAND != kind(index)) == isCompletion)
             {
-                return place;
+                return index;
             }
         }
         return NONE;
@@ -125,39 +125,39 @@ final class TransferLog
         oldestTimeNs = longAt(head, APPLIED_TIME_NS);
     }
 
-    long accountId(final int place)
+    long accountId(final int index)
     {
-        return longAt(head + place, ACCOUNT_ID);
+        return longAt(head + index, ACCOUNT_ID);
     }
 
-    long appliedTimeNs(final int place)
+    long appliedTimeNs(final int index)
     {
-        return longAt(head + place, APPLIED_TIME_NS);
+        return longAt(head + index, APPLIED_TIME_NS);
     }
 
-    int kind(final int place)
+    int kind(final int index)
     {
-        return (int)(longAt(head + place, ID_WORD_4_AND_KIND) >>> 32);
+        return (int)(longAt(head + index, ID_WORD_4_AND_KIND) >>> 32);
     }
 
-    long fingerprint(final int place)
+    long fingerprint(final int index)
     {
-        return longAt(head + place, FINGERPRINT);
+        return longAt(head + index, FINGERPRINT);
     }
 
-    long available(final int place)
+    long available(final int index)
     {
-        return longAt(head + place, AVAILABLE);
+        return longAt(head + index, AVAILABLE);
     }
 
-    long held(final int place)
+    long held(final int index)
     {
-        return longAt(head + place, HELD);
+        return longAt(head + index, HELD);
     }
 
-    void copyId(final int place, final RequestId to)
+    void copyId(final int index, final RequestId to)
     {
-        final int at = offset(head + place);
+        final int at = offset(head + index);
         to.set(ring[at + ID_WORD_0], ring[at + ID_WORD_0 + 1], ring[at + ID_WORD_0 + 2], ring[at + ID_WORD_0 + 3],
             (int)ring[at + ID_WORD_4_AND_KIND]);
     }

@@ -103,7 +103,7 @@ public final class StateAudit implements StateVisitor
                 order.at(next);
                 assertEquals(account.accountId(), order.accountId(), "an order is in its owner's list");
                 assertTrue(order.orderId() > lastId, "an owner's orders are by rising id");
-                assertTrue(order.isListed() && !order.isEnded(), "an open order can be looked up");
+                assertTrue(order.isListed() && !order.isClosed(), "an open order can be looked up");
                 assertFalse(account.isGreatestId(order.clientOrderId()), "no id of an open order counts as new");
                 lastId = order.orderId();
             }

@@ -19,15 +19,15 @@ public final class AccountOrders
         final int last = account.lastOrder();
         order.previousOfAccount(last);
         order.nextOfAccount(Order.NONE);
-        account.lastOrder(order.place());
+        account.lastOrder(order.ref());
         account.addOpenOrders(1);
         if (Order.NONE == last)
         {
-            account.firstOrder(order.place());
+            account.firstOrder(order.ref());
         }
         else
         {
-            neighbour.at(last).nextOfAccount(order.place());
+            neighbour.at(last).nextOfAccount(order.ref());
         }
     }
 

@@ -49,9 +49,9 @@ public final class BookMemory
         }
     }
 
-    static long offset(final int place)
+    static long offset(final int ref)
     {
-        return (long)place << UNIT_BITS;
+        return (long)ref << UNIT_BITS;
     }
 
     /** Creates a separate order flyweight, for callers that read several orders at a time. */
@@ -113,50 +113,50 @@ public final class BookMemory
 
     private int takeNew(final int units)
     {
-        final int place = end;
+        final int ref = end;
         end += units;
         memory.ensure(offset(end));
-        return place;
+        return ref;
     }
 
     private int takeRecord()
     {
-        final int place = freeOrder;
-        if (Order.NONE == place)
+        final int ref = freeOrder;
+        if (Order.NONE == ref)
         {
             return takeNew(ORDER_UNITS);
         }
-        freeOrder = memory.getInt(offset(place) + Order.NEXT);
-        return place;
+        freeOrder = memory.getInt(offset(ref) + Order.NEXT);
+        return ref;
     }
 
-    private void giveRecord(final int place)
+    private void giveRecord(final int ref)
     {
-        memory.putInt(offset(place) + Order.NEXT, freeOrder);
-        freeOrder = place;
+        memory.putInt(offset(ref) + Order.NEXT, freeOrder);
+        freeOrder = ref;
     }
 
     /** Creates an order's record, not yet linked into any book or list. Returns {@code view}, moved to the record. */
     public Order create(final OrderDraft draft, final Order view)
     {
-        final int place = takeRecord();
-        return view.at(place).create(draft, SecondRecord.isNeeded(draft) ? takeRecord() : Order.NONE);
+        final int ref = takeRecord();
+        return view.at(ref).create(draft, OrderExtension.isNeeded(draft) ? takeRecord() : Order.NONE);
     }
 
     /** Copies an order from another memory block into this one. Returns {@code view}, moved to the copy. */
     public Order copy(final Order order, final Order view)
     {
-        final int more = Order.NONE == order.more() ? Order.NONE : takeRecord();
-        order.copyTo(view.at(takeRecord()), more);
+        final int extension = Order.NONE == order.extension() ? Order.NONE : takeRecord();
+        order.copyTo(view.at(takeRecord()), extension);
         return view;
     }
 
     /** Changes an order's client order id, adding an extension record if the id needs one. */
     public void rename(final Order order, final RequestId clientOrderId)
     {
-        if (Order.NONE == order.more() && SecondRecord.isNeeded(clientOrderId))
+        if (Order.NONE == order.extension() && OrderExtension.isNeeded(clientOrderId))
         {
-            order.addMore(takeRecord());
+            order.addExtension(takeRecord());
         }
         order.rename(clientOrderId);
     }
@@ -164,11 +164,11 @@ public final class BookMemory
     /** Frees the records of a closed order. Nothing may refer to the order any more. */
     public void discard(final Order order)
     {
-        final int more = order.more();
-        if (Order.NONE != more)
+        final int extension = order.extension();
+        if (Order.NONE != extension)
         {
-            giveRecord(more);
+            giveRecord(extension);
         }
-        giveRecord(order.place());
+        giveRecord(order.ref());
     }
 }

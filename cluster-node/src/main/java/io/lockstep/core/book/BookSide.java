@@ -4,7 +4,7 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.Side;
 
 /**
- * One side of a book: price levels, each with its orders in time priority. {@link WaitingOrders} uses the same
+ * One side of a book: price levels, each with its orders in time priority. {@link StopOrderBook} uses the same
  * structure with stop prices.
  * <p>
  * Internally a price becomes a key: the price itself for asks, its bitwise complement for bids. The lowest key is thus

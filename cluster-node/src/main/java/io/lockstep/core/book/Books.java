@@ -16,7 +16,7 @@ public final class Books
     private final ExpiryQueue expiry;
     private final PriceLevels levels;
     private BookSide[] sides = new BookSide[16];
-    private WaitingOrders[] waiting = new WaitingOrders[8];
+    private StopOrderBook[] waiting = new StopOrderBook[8];
 
     public Books(final BookMemory memory)
     {
@@ -36,7 +36,7 @@ public final class Books
         }
         sides[sideNumber(instrumentId, Side.BUY)] = new BookSide(Side.BUY, memory);
         sides[sideNumber(instrumentId, Side.SELL)] = new BookSide(Side.SELL, memory);
-        waiting[instrumentId] = new WaitingOrders(instrument, memory);
+        waiting[instrumentId] = new StopOrderBook(instrument, memory);
     }
 
     /** An instrument's bids have an even number, and its asks the next one. */
@@ -68,7 +68,7 @@ public final class Books
     }
 
     /** Returns the instrument's untriggered stops. */
-    public WaitingOrders waiting(final int instrumentId)
+    public StopOrderBook waiting(final int instrumentId)
     {
         return waiting[instrumentId];
     }

@@ -47,7 +47,7 @@ public final class ExpiryQueue
             {
                 heap = Arrays.copyOf(heap, size * 2);
             }
-            rise(added.place(), size++);
+            rise(added.ref(), size++);
         }
     }
 
@@ -59,7 +59,7 @@ public final class ExpiryQueue
         {
             removed.expiryIndex(NOT_QUEUED);
             final int last = heap[--size];
-            if (last != removed.place())
+            if (last != removed.ref())
             {
                 if (index > 0 && isBefore(last, heap[(index - 1) / 2]))
                 {
@@ -73,19 +73,19 @@ public final class ExpiryQueue
         }
     }
 
-    private void rise(final int place, final int from)
+    private void rise(final int ref, final int from)
     {
         int index = from;
-        while (index > 0 && isBefore(place, heap[(index - 1) / 2]))
+        while (index > 0 && isBefore(ref, heap[(index - 1) / 2]))
         {
             final int parent = (index - 1) / 2;
             put(heap[parent], index);
             index = parent;
         }
-        put(place, index);
+        put(ref, index);
     }
 
-    private void sink(final int place, final int from)
+    private void sink(final int ref, final int from)
     {
         int index = from;
         for (int child = 2 * index + 1; child < size; child = 2 * index + 1)
@@ -94,26 +94,26 @@ public final class ExpiryQueue
             {
                 child++;
             }
-            if (!isBefore(heap[child], place))
+            if (!isBefore(heap[child], ref))
             {
                 break;
             }
             put(heap[child], index);
             index = child;
         }
-        put(place, index);
+        put(ref, index);
     }
 
-    private void put(final int place, final int index)
+    private void put(final int ref, final int index)
     {
-        heap[index] = place;
-        order.at(place).expiryIndex(index);
+        heap[index] = ref;
+        order.at(ref).expiryIndex(index);
     }
 
-    private boolean isBefore(final int place, final int otherPlace)
+    private boolean isBefore(final int ref, final int otherRef)
     {
-        order.at(place);
-        other.at(otherPlace);
+        order.at(ref);
+        other.at(otherRef);
         return order.expireTimeNs() < other.expireTimeNs() ||
             (order.expireTimeNs() == other.expireTimeNs() && order.orderId() < other.orderId());
     }

@@ -28,7 +28,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 public final class Order extends MemoryRecord
 {
-    /** The record reference that stands for no order. */
+    /** The {@link #ref} that stands for no order. */
     public static final int NONE = 0;
 
     static final int LENGTH = 128;
@@ -69,8 +69,8 @@ public final class Order extends MemoryRecord
     private static final int HAS_STOP = 1 << 25;
     private static final int WAITING = 1 << 26;
     private static final int LISTED = 1 << 27;
-    private static final int ENDED = 1 << 28;
-    private static final int HAS_MORE = 1 << 29;
+    private static final int CLOSED = 1 << 28;
+    private static final int EXTENDED = 1 << 29;
     private static final int IN_LIST = 1 << 30;
     /** The order waits for the working order of its list to fill. WAITING is set as well. */
     private static final int PENDING = 1 << 31;
@@ -84,7 +84,7 @@ public final class Order extends MemoryRecord
     private final RequestId clientOrderId = new RequestId();
     private final ReferenceData referenceData;
     private final Account account;
-    private int place;
+    private int ref;
 
     Order(final Memory memory, final UBSCore ubs, final ReferenceData referenceData)
     {
@@ -94,20 +94,21 @@ public final class Order extends MemoryRecord
     }
 
     /** Moves this flyweight to the record with the given reference, and returns it. */
-    public Order at(final int place)
+    public Order at(final int ref)
     {
-        this.place = place;
-        moveTo(BookMemory.offset(place));
+        this.ref = ref;
+        moveTo(BookMemory.offset(ref));
         return this;
     }
 
-    public int place()
+    /** Returns the reference to this order's record; see {@link BookMemory}. */
+    public int ref()
     {
-        return place;
+        return ref;
     }
 
-    /** Writes the record of a new order. {@code more} is the reference to its extension record, or 0. */
-    Order create(final OrderDraft draft, final int more)
+    /** Writes the record of a new order. {@code extension} is the reference to its extension record, or 0. */
+    Order create(final OrderDraft draft, final int extension)
     {
         final boolean isByQuote = NULL_VALUE == draft.quantityLots;
         final boolean hasStop = NULL_VALUE != draft.stopTicks || 0 != draft.trailingBps;
@@ -117,7 +118,7 @@ public final class Order extends MemoryRecord
         putInt(CODES, Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
             draft.orderType.code() << TYPE_SHIFT | draft.timeInForce.code() << TIME_IN_FORCE_SHIFT |
             draft.selfTradePrevention.code() << SELF_TRADE_PREVENTION_SHIFT | (isByQuote ? BY_QUOTE : 0) |
-            (hasStop ? HAS_STOP | WAITING : 0) | (0 == more ? 0 : HAS_MORE));
+            (hasStop ? HAS_STOP | WAITING : 0) | (0 == extension ? 0 : EXTENDED));
         putLong(ORDER_ID, draft.orderId);
         putLong(PRICE_TICKS, draft.priceTicks);
         putLong(LEAVES_LOTS, isByQuote ? 0 : draft.quantityLots);
@@ -129,54 +130,54 @@ public final class Order extends MemoryRecord
         putLong(CUM_QUOTE_AMOUNT, 0);
         putLong(FINGERPRINT, draft.fingerprint);
         putLong(ID_WORD_0, draft.clientOrderId.word0());
-        putLong(ID_WORD_1, 0 == more ? draft.clientOrderId.word1() : more);
+        putLong(ID_WORD_1, 0 == extension ? draft.clientOrderId.word1() : extension);
         putLong(CREATE_TIME_NS, draft.createTimeNs);
         putInt(RECEIVE_HANDLE, draft.receiveHandle);
         nextById(NONE);
         nextOfAccount(NONE);
         previousOfAccount(NONE);
-        if (0 != more)
+        if (0 != extension)
         {
-            final long second = BookMemory.offset(more);
-            SecondRecord.putId(memory, second, draft.clientOrderId);
-            SecondRecord.put(memory, second, draft.quoteQuantity, draft.stopTicks, draft.displayLots,
+            final long second = BookMemory.offset(extension);
+            OrderExtension.putId(memory, second, draft.clientOrderId);
+            OrderExtension.put(memory, second, draft.quoteQuantity, draft.stopTicks, draft.displayLots,
                 draft.expireTimeNs, draft.trailingBps);
         }
         return this;
     }
 
     /** Attaches an extension record. The client order id must then be written again, because the link overwrites it. */
-    void addMore(final int place)
+    void addExtension(final int ref)
     {
-        SecondRecord.put(memory, BookMemory.offset(place), NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 0);
-        putLong(ID_WORD_1, place);
-        set(HAS_MORE, true);
+        OrderExtension.put(memory, BookMemory.offset(ref), NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 0);
+        putLong(ID_WORD_1, ref);
+        set(EXTENDED, true);
     }
 
     void rename(final RequestId id)
     {
         putLong(ID_WORD_0, id.word0());
-        if (!is(HAS_MORE))
+        if (!is(EXTENDED))
         {
             putLong(ID_WORD_1, id.word1());
             return;
         }
-        SecondRecord.putId(memory, BookMemory.offset(more()), id);
+        OrderExtension.putId(memory, BookMemory.offset(extension()), id);
     }
 
     /**
      * Copies the order's records.
      *
      * @param copy flyweight positioned on a free record.
-     * @param more free record that receives the extension record.
+     * @param extension free record that receives the extension record.
      */
-    void copyTo(final Order copy, final int more)
+    void copyTo(final Order copy, final int extension)
     {
         copyTo(copy);
-        if (is(HAS_MORE))
+        if (is(EXTENDED))
         {
-            memory.copyTo(BookMemory.offset(more()), copy.memory, BookMemory.offset(more), LENGTH);
-            copy.putLong(ID_WORD_1, more);
+            memory.copyTo(BookMemory.offset(extension()), copy.memory, BookMemory.offset(extension), LENGTH);
+            copy.putLong(ID_WORD_1, extension);
         }
     }
 
@@ -196,14 +197,14 @@ public final class Order extends MemoryRecord
     }
 
     /** Returns the reference to the extension record, or 0. */
-    int more()
+    int extension()
     {
-        return is(HAS_MORE) ? getInt(ID_WORD_1) : 0;
+        return is(EXTENDED) ? getInt(ID_WORD_1) : 0;
     }
 
-    private long getMore(final int field)
+    private long getExtended(final int field)
     {
-        return is(HAS_MORE) ? memory.getLong(BookMemory.offset(more()) + field) : NULL_VALUE;
+        return is(EXTENDED) ? memory.getLong(BookMemory.offset(extension()) + field) : NULL_VALUE;
     }
 
     public long orderId()
@@ -247,11 +248,11 @@ public final class Order extends MemoryRecord
     public RequestId clientOrderId()
     {
         final long word0 = getLong(ID_WORD_0);
-        if (!is(HAS_MORE))
+        if (!is(EXTENDED))
         {
             return clientOrderId.set(word0, getLong(ID_WORD_1), 0, 0, 0);
         }
-        return SecondRecord.getId(memory, BookMemory.offset(more()), word0, clientOrderId);
+        return OrderExtension.getId(memory, BookMemory.offset(extension()), word0, clientOrderId);
     }
 
     /** Whether this order has the given account and client order id. */
@@ -355,13 +356,13 @@ public final class Order extends MemoryRecord
     /** Returns the stop price, NULL_VALUE for none. */
     public long stopPriceTicks()
     {
-        return getMore(SecondRecord.STOP_TICKS);
+        return getExtended(OrderExtension.STOP_TICKS);
     }
 
     /** Returns the trailing distance in basis points, 0 unless this is a trailing stop. */
     public int trailingBps()
     {
-        return is(HAS_MORE) ? memory.getInt(BookMemory.offset(more()) + SecondRecord.TRAILING_BPS) : 0;
+        return is(EXTENDED) ? memory.getInt(BookMemory.offset(extension()) + OrderExtension.TRAILING_BPS) : 0;
     }
 
     /** Whether this stop order triggers on a rising price rather than a falling one. */
@@ -390,18 +391,18 @@ public final class Order extends MemoryRecord
     /** Returns the cluster time when the order expires, NULL_VALUE for never. */
     public long expireTimeNs()
     {
-        return getMore(SecondRecord.EXPIRE_TIME_NS);
+        return getExtended(OrderExtension.EXPIRE_TIME_NS);
     }
 
     /** Index in the {@link ExpiryQueue}, or NOT_QUEUED. Only orders with an expiry time have this field. */
     int expiryIndex()
     {
-        return memory.getInt(BookMemory.offset(more()) + SecondRecord.EXPIRY_INDEX);
+        return memory.getInt(BookMemory.offset(extension()) + OrderExtension.EXPIRY_INDEX);
     }
 
     void expiryIndex(final int index)
     {
-        memory.putInt(BookMemory.offset(more()) + SecondRecord.EXPIRY_INDEX, index);
+        memory.putInt(BookMemory.offset(extension()) + OrderExtension.EXPIRY_INDEX, index);
     }
 
     /** Returns the ordered quantity, NULL_VALUE for an order by quote quantity. */
@@ -413,7 +414,7 @@ public final class Order extends MemoryRecord
     /** Returns the quote amount to spend or receive, NULL_VALUE for none. */
     public long quoteQuantity()
     {
-        return getMore(SecondRecord.QUOTE_QUANTITY);
+        return getExtended(OrderExtension.QUOTE_QUANTITY);
     }
 
     /** Whether the order is sized by a quote amount alone. */
@@ -439,18 +440,18 @@ public final class Order extends MemoryRecord
     /** Returns an iceberg's slice size, NULL_VALUE for other orders. */
     public long displayLots()
     {
-        return getMore(SecondRecord.DISPLAY_LOTS);
+        return getExtended(OrderExtension.DISPLAY_LOTS);
     }
 
     /** Returns an iceberg's hidden open quantity, 0 for other orders. */
     long hiddenLots()
     {
-        return is(HAS_MORE) ? getMore(SecondRecord.HIDDEN_LOTS) : 0;
+        return is(EXTENDED) ? getExtended(OrderExtension.HIDDEN_LOTS) : 0;
     }
 
     void hiddenLots(final long hiddenLots)
     {
-        memory.putLong(BookMemory.offset(more()) + SecondRecord.HIDDEN_LOTS, hiddenLots);
+        memory.putLong(BookMemory.offset(extension()) + OrderExtension.HIDDEN_LOTS, hiddenLots);
     }
 
     /** Returns the open quantity that is currently displayed. */
@@ -608,20 +609,20 @@ public final class Order extends MemoryRecord
      * Records the final status: FILLED, CANCELED or EXPIRED. This overwrites {@link #payHandle}, which only an open
      * order needs.
      */
-    public void onEnded(final OrderStatus status, final CloseReason reason)
+    public void onClosed(final OrderStatus status, final CloseReason reason)
     {
-        set(ENDED, true);
+        set(CLOSED, true);
         putInt(PAY_HANDLE, status.code() | reason.code() << 8);
     }
 
-    public boolean isEnded()
+    public boolean isClosed()
     {
-        return is(ENDED);
+        return is(CLOSED);
     }
 
     public OrderStatus status()
     {
-        return isEnded() ? OrderStatus.of(getInt(PAY_HANDLE) & 0xFF) :
+        return isClosed() ? OrderStatus.of(getInt(PAY_HANDLE) & 0xFF) :
             isWaiting() ? isPending() ? OrderStatus.PENDING_NEW : OrderStatus.PENDING_TRIGGER :
             0 == cumLots() ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
     }
@@ -629,7 +630,7 @@ public final class Order extends MemoryRecord
     /** Returns why the order closed; NONE while it is open or if it was completely filled. */
     public CloseReason closeReason()
     {
-        return isEnded() ? CloseReason.of(getInt(PAY_HANDLE) >>> 8) : CloseReason.NONE;
+        return isClosed() ? CloseReason.of(getInt(PAY_HANDLE) >>> 8) : CloseReason.NONE;
     }
 
     /** Returns the next order in time priority at this price. The last order links to its level. */

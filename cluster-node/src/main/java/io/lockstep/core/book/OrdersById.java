@@ -55,7 +55,7 @@ public final class OrdersById
     {
         final int bucket = bucket(order.orderId());
         order.nextById(buckets[bucket]);
-        buckets[bucket] = order.place();
+        buckets[bucket] = order.ref();
     }
 
     private void grow()
@@ -77,15 +77,15 @@ public final class OrdersById
     public void remove(final Order order)
     {
         final int bucket = bucket(order.orderId());
-        final int place = order.place();
-        if (buckets[bucket] == place)
+        final int ref = order.ref();
+        if (buckets[bucket] == ref)
         {
             buckets[bucket] = order.nextById();
         }
         else
         {
             int before = buckets[bucket];
-            for (int next = view.at(before).nextById(); next != place; next = view.at(before).nextById())
+            for (int next = view.at(before).nextById(); next != ref; next = view.at(before).nextById())
             {
                 before = next;
             }

@@ -60,9 +60,9 @@ final class PriceLevels
     private void link(final Order order)
     {
         final int last = view.last();
-        view.last(order.place());
+        view.last(order.ref());
         order.link(last, order.level());
-        neighbour.at(last).next(order.place());
+        neighbour.at(last).next(order.ref());
     }
 
     /** Returns whether the level is empty afterwards. */
@@ -100,9 +100,9 @@ final class PriceLevels
             super(memory, LENGTH);
         }
 
-        Links at(final int place)
+        Links at(final int ref)
         {
-            moveTo(BookMemory.offset(place));
+            moveTo(BookMemory.offset(ref));
             return this;
         }
 
@@ -137,16 +137,16 @@ final class PriceLevels
             super(memory, LENGTH);
         }
 
-        Level at(final int place)
+        Level at(final int ref)
         {
-            moveTo(BookMemory.offset(place));
+            moveTo(BookMemory.offset(ref));
             return this;
         }
 
-        void create(final int place)
+        void create(final int ref)
         {
-            putInt(Order.NEXT, place);
-            putInt(Order.PREVIOUS, place);
+            putInt(Order.NEXT, ref);
+            putInt(Order.PREVIOUS, ref);
             putLong(VOLUME_LOTS, 0);
         }
 

@@ -93,9 +93,9 @@ public final class FeeTable
         {
             keys = Arrays.copyOf(keys, size * 2);
         }
-        final int place = -1 - Arrays.binarySearch(keys, 0, size, key);
-        System.arraycopy(keys, place, keys, place + 1, size - place);
-        keys[place] = key;
+        final int index = -1 - Arrays.binarySearch(keys, 0, size, key);
+        System.arraycopy(keys, index, keys, index + 1, size - index);
+        keys[index] = key;
         size++;
     }
 
@@ -105,25 +105,25 @@ public final class FeeTable
     }
 
     /** Returns the group of the entry at an index. Entries are sorted by group, then by instrument id. */
-    public int feeGroupId(final int place)
+    public int feeGroupId(final int index)
     {
-        return (int)(keys[place] >>> 32);
+        return (int)(keys[index] >>> 32);
     }
 
     /** Returns the instrument id of the entry at an index, or {@link #EVERYWHERE}. */
-    public int instrumentId(final int place)
+    public int instrumentId(final int index)
     {
-        return (int)keys[place];
+        return (int)keys[index];
     }
 
-    public int makerFeePpm(final int place)
+    public int makerFeePpm(final int index)
     {
-        return maker(ratesByKey.get(keys[place]));
+        return maker(ratesByKey.get(keys[index]));
     }
 
-    public int takerFeePpm(final int place)
+    public int takerFeePpm(final int index)
     {
-        return taker(ratesByKey.get(keys[place]));
+        return taker(ratesByKey.get(keys[index]));
     }
 
     private static long key(final int feeGroupId, final int instrumentId)

@@ -95,11 +95,11 @@ public final class Memory
     {
         if (IS_CHECKED && (offset < 0 || offset > length - bytes))
         {
-            refuse(offset);
+            throwOutOfBounds(offset);
         }
     }
 
-    void refuse(final long offset)
+    void throwOutOfBounds(final long offset)
     {
         throw new InvariantViolation("offset " + offset + " is out of bounds for length " + length);
     }

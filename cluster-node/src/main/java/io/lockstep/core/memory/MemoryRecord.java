@@ -42,7 +42,7 @@ public abstract class MemoryRecord
     {
         if (Memory.IS_CHECKED && (offset & outside) != 0)
         {
-            memory.refuse(offset);
+            memory.throwOutOfBounds(offset);
         }
         address = start + offset;
     }

@@ -46,11 +46,11 @@ final class OpenOrderIndex
     }
 
     /** Call this after an order was removed from its account's list. */
-    void onEnded(final Account owner, final Order order, final int idHash)
+    void onClosed(final Account owner, final Order order, final int idHash)
     {
         if (owner.isIndexed())
         {
-            byClientId.remove(slotHash(idHash), order.place());
+            byClientId.remove(slotHash(idHash), order.ref());
             counts.decrementAndGet(key(order.accountIndex(), order.instrumentId()));
             owner.isIndexed(owner.openOrderCount() > 0);
         }
@@ -61,8 +61,8 @@ final class OpenOrderIndex
     {
         if (order.owner().isIndexed())
         {
-            byClientId.remove(slotHash(oldIdHash), order.place());
-            byClientId.add(slotHash(hash.of(order)), order.place());
+            byClientId.remove(slotHash(oldIdHash), order.ref());
+            byClientId.add(slotHash(hash.of(order)), order.ref());
         }
     }
 
@@ -75,7 +75,7 @@ final class OpenOrderIndex
         {
             if (view.at(byClientId.reference(slot)).isOf(account.accountIndex(), clientOrderId))
             {
-                return view.place();
+                return view.ref();
             }
         }
         return Order.NONE;
@@ -108,7 +108,7 @@ final class OpenOrderIndex
 
     private void add(final Order order)
     {
-        byClientId.add(slotHash(hash.of(order)), order.place());
+        byClientId.add(slotHash(hash.of(order)), order.ref());
         counts.incrementAndGet(key(order.accountIndex(), order.instrumentId()));
     }
 

@@ -140,7 +140,7 @@ public final class OrderLists
     }
 
     /** Counts an order of a list as closed. The list is removed with its last open order. */
-    public void onOrderEnded(final long orderId)
+    public void onOrderClosed(final long orderId)
     {
         final int list = listOf(orderId);
         final long offset = (long)list * LENGTH;

@@ -29,7 +29,7 @@ public final class OrderRegistry
     private final AccountOrders byAccount;
     private final ClientIdHash hash = new ClientIdHash();
     private final OpenOrderIndex index;
-    private final EndedOrders ended;
+    private final ClosedOrders closed;
     private final Order found;
     private int openCount;
 
@@ -40,7 +40,7 @@ public final class OrderRegistry
         openById = new OrdersById(memory);
         byAccount = new AccountOrders(memory);
         index = new OpenOrderIndex(memory, hash);
-        ended = new EndedOrders(ubs, referenceData, memory);
+        closed = new ClosedOrders(ubs, referenceData, memory);
         found = memory.newView();
     }
 
@@ -108,7 +108,7 @@ public final class OrderRegistry
      */
     public long peekId(final int idHash)
     {
-        return index.peek(idHash) + ended.peekId(idHash);
+        return index.peek(idHash) + closed.peekId(idHash);
     }
 
     /**
@@ -123,7 +123,7 @@ public final class OrderRegistry
         }
         final int idHash = hash.of(account.accountId(), clientOrderId);
         final int open = index.find(account, clientOrderId, idHash);
-        return Order.NONE != open ? found.at(open) : ended.find(account.accountIndex(), clientOrderId, idHash);
+        return Order.NONE != open ? found.at(open) : closed.find(account.accountIndex(), clientOrderId, idHash);
     }
 
     /**
@@ -134,7 +134,7 @@ public final class OrderRegistry
     {
         final int open = openById.get(orderId);
         return Order.NONE != open && found.at(open).accountIndex() == accountIndex ? found :
-            ended.find(accountIndex, orderId);
+            closed.find(accountIndex, orderId);
     }
 
     /** Creates an order's record, not yet in any book or index. Returns {@code view}, moved to the record. */
@@ -206,9 +206,9 @@ public final class OrderRegistry
             openCount--;
             openById.remove(order);
             byAccount.remove(order);
-            index.onEnded(order.owner(), order, idHash);
+            index.onClosed(order.owner(), order, idHash);
         }
-        ended.add(order, idHash, status, reason);
+        closed.add(order, idHash, status, reason);
     }
 
     public void discard(final Order order)
@@ -216,8 +216,8 @@ public final class OrderRegistry
         memory.discard(order);
     }
 
-    public EndedOrders ended()
+    public ClosedOrders closed()
     {
-        return ended;
+        return closed;
     }
 }

@@ -44,7 +44,7 @@ public final class OrderState
         priceTicks = order.priceTicks();
         quantityLots = order.quantityLots();
         quoteQuantity = order.quoteQuantity();
-        leavesLots = order.isEnded() ? 0 : order.leavesLots();
+        leavesLots = order.isClosed() ? 0 : order.leavesLots();
         cumLots = order.cumLots();
         cumQuoteAmount = order.cumQuoteAmount();
         createTimeNs = order.createTimeNs();

@@ -2,7 +2,7 @@
  * Finds every order that a command may still refer to, open or closed.
  * <p>
  * {@link io.lockstep.core.order.OrderRegistry} is the entry point. {@link io.lockstep.core.order.OpenOrderIndex} lazily
- * indexes an account's open orders by client order id. {@link io.lockstep.core.order.EndedOrders} retains closed
+ * indexes an account's open orders by client order id. {@link io.lockstep.core.order.ClosedOrders} retains closed
  * orders, so that a resent command is deduplicated. Nearly every new order checks whether its client order id was used
  * before, so that check must be fast.
  * <pre>
@@ -19,7 +19,7 @@
  * <li>Chains: each order links to the previous order in the same hash bucket of client order ids. Orders are never
  * unlinked. A chain ends at a link to a younger order, because the ring has overwritten that position.</li>
  * <li>Filter: a Bloom filter answers "maybe" for every id in the ring and for few others.
- * {@link io.lockstep.core.order.RecentIds} has the filter and the heads of the chains.</li>
+ * {@link io.lockstep.core.order.ClosedOrderIdFilter} has the filter and the heads of the chains.</li>
  * </ul>
  * A second set of chains finds an order by its order id. Each account also keeps its last few orders in a short list
  * after they leave the ring.

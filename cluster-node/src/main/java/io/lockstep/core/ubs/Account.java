@@ -13,7 +13,7 @@ import io.lockstep.core.types.RequestId;
 public final class Account extends MemoryRecord
 {
     /** Sentinel order rate limit: the account uses the exchange-wide limit. */
-    public static final int LIMIT_OF_ALL = -1;
+    public static final int EXCHANGE_WIDE = -1;
 
     static final int LENGTH = 128;
 
@@ -73,7 +73,7 @@ public final class Account extends MemoryRecord
         putInt(KEPT_ORDER_COUNT, 0);
         for (int span = 0; span < ORDER_RATE_COUNT; span++)
         {
-            orderLimit(span, LIMIT_OF_ALL);
+            orderLimit(span, EXCHANGE_WIDE);
             orderCount(span, 0, 0);
         }
         feeGroupId(feeGroupId);
@@ -255,7 +255,7 @@ public final class Account extends MemoryRecord
 
     /**
      * Returns the order rate limit for a span (0: ten seconds, 1: one day): a count, 0 for unlimited, or
-     * {@link #LIMIT_OF_ALL}.
+     * {@link #EXCHANGE_WIDE}.
      */
     public int orderLimit(final int span)
     {

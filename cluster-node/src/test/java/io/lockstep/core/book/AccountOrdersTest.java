@@ -53,7 +53,7 @@ class AccountOrdersTest
             final TreeMap<Long, Integer> known = expected.get(accountIndex);
             if (known.isEmpty() || random.nextInt(100) < addPercent)
             {
-                known.put(id, samples.create(id, accountIndex).place());
+                known.put(id, samples.create(id, accountIndex).ref());
                 orders.append(samples.at(known.get(id)));
             }
             else

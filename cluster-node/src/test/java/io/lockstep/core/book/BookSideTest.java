@@ -42,7 +42,7 @@ class BookSideTest
             {
                 final Order order = orders.create(i, 0);
                 tested.add(order, ticks);
-                model.computeIfAbsent(ticks, (ignore) -> new ArrayList<>()).add(order.place());
+                model.computeIfAbsent(ticks, (ignore) -> new ArrayList<>()).add(order.ref());
             }
             else
             {
@@ -76,7 +76,7 @@ class BookSideTest
         final int[] places = new int[count];
         for (int i = 0; i < count; i++)
         {
-            places[i] = orders.create(i, 0).place();
+            places[i] = orders.create(i, 0).ref();
             side.add(orders.at(places[i]), 1 + i * 1_000L);
         }
         for (int i = 0; i < count; i++)

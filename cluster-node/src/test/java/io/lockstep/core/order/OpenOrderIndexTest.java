@@ -46,13 +46,13 @@ class OpenOrderIndexTest
         assertNull(registry.find(account(accountIndex), samples.draft.clientOrderId));
         final Order order = registry.create(samples.draft, samples.at(Order.NONE));
         registry.list(order);
-        return new Open(order.place(), clientOrderId);
+        return new Open(order.ref(), clientOrderId);
     }
 
     private void end(final Open open)
     {
-        registry.end(samples.at(open.place()), OrderStatus.CANCELED, CloseReason.USER_REQUEST);
-        registry.discard(samples.at(open.place()));
+        registry.end(samples.at(open.ref()), OrderStatus.CANCELED, CloseReason.USER_REQUEST);
+        registry.discard(samples.at(open.ref()));
     }
 
     @Test
@@ -66,8 +66,8 @@ class OpenOrderIndexTest
         assertFalse(account(0).isIndexed(), "ids that count up ask nothing");
         final Open last = place(0);
         assertTrue(account(0).isIndexed());
-        assertEquals(first.place(), registry.open(account(0), id.set(first.clientOrderId())));
-        assertEquals(last.place(), registry.open(account(0), id.set(last.clientOrderId())));
+        assertEquals(first.ref(), registry.open(account(0), id.set(first.clientOrderId())));
+        assertEquals(last.ref(), registry.open(account(0), id.set(last.clientOrderId())));
         assertCount(0, OpenOrderIndex.MAX_UNINDEXED_ORDERS, "at the bound");
     }
 
@@ -112,7 +112,7 @@ class OpenOrderIndexTest
                 {
                     assertCount(owner, open.size(), what);
                 }
-                assertEquals(open.get(chosen).place(),
+                assertEquals(open.get(chosen).ref(),
                     registry.open(account(owner), id.set(open.get(chosen).clientOrderId())), what);
                 assertEquals(Order.NONE, registry.open(account(owner), id.set(gone.get(gone.size() - 1))), what);
             }
@@ -124,8 +124,8 @@ class OpenOrderIndexTest
     private Open rename(final Open open, final boolean isLong)
     {
         final String clientOrderId = (isLong ? "more-than-sixteen-" : "") + ++lastId;
-        registry.rename(samples.at(open.place()), id.set(clientOrderId));
-        return new Open(open.place(), clientOrderId);
+        registry.rename(samples.at(open.ref()), id.set(clientOrderId));
+        return new Open(open.ref(), clientOrderId);
     }
 
     private void assertCount(final int accountIndex, final int count, final String what)

@@ -87,7 +87,7 @@ final class IncomingOrders
         pending.forEach(order -> order.hold = order.neededHold);
         if (pending.size() > 1)
         {
-            ModelListDesk.shareHold(pending.get(0), pending.get(1));
+            ModelListHandler.shareHold(pending.get(0), pending.get(1));
         }
         pending.forEach(order ->
         {

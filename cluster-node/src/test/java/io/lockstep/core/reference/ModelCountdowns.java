@@ -24,10 +24,10 @@ final class ModelCountdowns
     }
 
     private final ModelCatalog catalog;
-    private final ModelDesk desk;
+    private final ModelOrderHandler desk;
     private final List<Countdown> countdowns = new ArrayList<>();
 
-    ModelCountdowns(final ModelCatalog catalog, final ModelDesk desk)
+    ModelCountdowns(final ModelCatalog catalog, final ModelOrderHandler desk)
     {
         this.catalog = catalog;
         this.desk = desk;

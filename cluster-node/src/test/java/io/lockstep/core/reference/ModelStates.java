@@ -16,7 +16,7 @@ final class ModelStates
 {
     private final ModelCatalog catalog;
     private final ModelOrders orders;
-    private final ModelDesk desk;
+    private final ModelOrderHandler desk;
     private final Settlement settlement;
     private final IncomingOrders incoming;
     private final ModelEvents events;
@@ -24,7 +24,7 @@ final class ModelStates
     ModelStates(
         final ModelCatalog catalog,
         final ModelOrders orders,
-        final ModelDesk desk,
+        final ModelOrderHandler desk,
         final Settlement settlement,
         final IncomingOrders incoming,
         final ModelEvents events)

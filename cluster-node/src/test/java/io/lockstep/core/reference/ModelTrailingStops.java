@@ -16,9 +16,9 @@ final class ModelTrailingStops
     private static final BigInteger WHOLE = BigInteger.valueOf(10_000);
 
     private final ModelCatalog catalog;
-    private final ModelDesk desk;
+    private final ModelOrderHandler desk;
 
-    ModelTrailingStops(final ModelCatalog catalog, final ModelDesk desk)
+    ModelTrailingStops(final ModelCatalog catalog, final ModelOrderHandler desk)
     {
         this.catalog = catalog;
         this.desk = desk;
@@ -28,9 +28,9 @@ final class ModelTrailingStops
     {
         final PlaceOrder command = stop.order;
         final String fields = "TRAILING " + stop.trailingBps + " " + command.side + " " +
-            ModelDesk.fields(command, command.instrumentId);
+            ModelOrderHandler.fields(command, command.instrumentId);
         Refused.when(!command.clientOrderId.isValid(), RejectCode.INVALID_REQUEST_ID);
-        Refused.when(null == command.side || ModelDesk.areEnumsUnknown(command), RejectCode.INVALID_ENUM_VALUE);
+        Refused.when(null == command.side || ModelOrderHandler.areEnumsUnknown(command), RejectCode.INVALID_ENUM_VALUE);
         final ModelAccount account = catalog.tradingAccount(command.accountId);
         final ModelOrder known = desk.knownUnlessFree(account, command, fields);
         if (null != known)

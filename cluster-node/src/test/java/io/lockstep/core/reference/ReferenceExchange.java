@@ -39,12 +39,13 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     private final Settlement settlement = new Settlement(limits, ledger, orders, fees, events);
     private final IncomingOrders incoming = new IncomingOrders(new OrderChecks(ledger, orders), settlement, events);
     final ModelRates rates = new ModelRates(catalog, events);
-    private final ModelDesk desk = new ModelDesk(limits, catalog, ledger, orders, rates, settlement, incoming);
+    private final ModelOrderHandler desk =
+        new ModelOrderHandler(limits, catalog, ledger, orders, rates, settlement, incoming);
     private final ModelStates states =
         new ModelStates(catalog, orders, desk, settlement, incoming, events);
     private final ModelTrailingStops trailingStops = new ModelTrailingStops(catalog, desk);
-    private final ModelListDesk lists =
-        new ModelListDesk(catalog, orders, desk, rates, settlement, incoming, events);
+    private final ModelListHandler lists =
+        new ModelListHandler(catalog, orders, desk, rates, settlement, incoming, events);
     final ModelCountdowns countdowns = new ModelCountdowns(catalog, desk);
     long chainId;
     private long nowNs;

@@ -36,14 +36,14 @@ final class Workload
 
     final WorkloadIds ids;
     final Chance chance;
-    final OrderMaker maker;
+    final OrderGenerator maker;
     final Mutations mutations;
     final ReferenceExchange exchange;
-    private final Plays plays;
-    private final Administration administration;
-    private final Cashier cashier;
-    private final Baits baits;
-    private final ListMaker lists;
+    private final SequenceGenerator plays;
+    private final AdminGenerator administration;
+    private final MoneyGenerator cashier;
+    private final EdgeCaseGenerator baits;
+    private final OrderListGenerator lists;
     private final Deque<Supplier<Command>> script = new ArrayDeque<>();
     private final List<Command> recent = new ArrayList<>();
     private long timestampNs = WorkloadSetUp.START_NS;
@@ -54,14 +54,14 @@ final class Workload
     {
         this.ids = WorkloadIds.of(seed);
         this.chance = new Chance(seed);
-        this.maker = new OrderMaker(chance, ids);
+        this.maker = new OrderGenerator(chance, ids);
         this.mutations = new Mutations(chance);
         this.exchange = exchange;
-        this.plays = new Plays(this);
-        this.administration = new Administration(this);
-        this.cashier = new Cashier(this);
-        this.baits = new Baits(this);
-        this.lists = new ListMaker(this);
+        this.plays = new SequenceGenerator(this);
+        this.administration = new AdminGenerator(this);
+        this.cashier = new MoneyGenerator(this);
+        this.baits = new EdgeCaseGenerator(this);
+        this.lists = new OrderListGenerator(this);
     }
 
     Command next()
@@ -186,17 +186,17 @@ final class Workload
         return script.poll().get();
     }
 
-    Administration administration()
+    AdminGenerator administration()
     {
         return administration;
     }
 
-    Cashier cashier()
+    MoneyGenerator cashier()
     {
         return cashier;
     }
 
-    ListMaker lists()
+    OrderListGenerator lists()
     {
         return lists;
     }
@@ -414,7 +414,7 @@ final class Workload
         order.orderType = chance.of(
             OrderType.STOP_LOSS, OrderType.STOP_LOSS_LIMIT, OrderType.TAKE_PROFIT, OrderType.TAKE_PROFIT_LIMIT);
         order.timeInForce = chance.of(TimeInForce.GTC, TimeInForce.GTC, TimeInForce.IOC);
-        order.stopPrice = chance.oneIn(2) ? NULL_VALUE : OrderMaker.price(instrument, maker.nearTicks(instrument));
+        order.stopPrice = chance.oneIn(2) ? NULL_VALUE : OrderGenerator.price(instrument, maker.nearTicks(instrument));
         order.price = Combinations.hasLimitPrice(order.orderType) ? order.price : NULL_VALUE;
         stop.trailingBps = chance.of(10, 10, 20, 50, 100, 100, 300, 1_000, 2_000, (int)chance.between(9, 2_001));
         owned(order, account());

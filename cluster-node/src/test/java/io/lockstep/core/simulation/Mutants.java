@@ -47,12 +47,12 @@ final class Mutants
             "trade.takerSide = taker.side();", "trade.takerSide = maker.side();");
         add("price improvement kept", "Settlement.java",
             "return (buyer.priceTicks() - priceTicks) * lotAmount;", "return 0;");
-        add("transfer applied twice", "Treasury.java",
-            "final int place = transfers.find(command.accountId, command.transferId);",
-            "final int place = TransferLog.NONE;");
-        add("withdrawal completed twice", "Treasury.java",
+        add("transfer applied twice", "MoneyCommandHandler.java",
+            "final int index = transfers.find(command.accountId, command.transferId);",
+            "final int index = TransferLog.NONE;");
+        add("withdrawal completed twice", "MoneyCommandHandler.java",
             "        withdrawals.remove(pending);\n", "");
-        add("suspended account may transfer", "Treasury.java",
+        add("suspended account may transfer", "MoneyCommandHandler.java",
             ".status() && !isAdjustment", ".status() && BalanceReason.WITHDRAWAL == reason");
         add("transfer forgotten a nanosecond early", "TransferLog.java",
             "oldestTimeNs < nowNs - ExchangeLimits", "oldestTimeNs <= nowNs - ExchangeLimits");
@@ -92,7 +92,7 @@ final class Mutants
         add("priority lost on amend", "MatchingEngine.java",
             ".reduce(order, lots, releasedAmount);",
             ".reduce(order, lots, releasedAmount);\n        takeOut(order);\n        rest(order);");
-        add("mass cancel forgets the side", "OrderSweep.java",
+        add("mass cancel forgets the side", "BulkCancelHandler.java",
             "(null == side || order.side() == side))", "true)");
         add("band without any width", "instrument/Instrument.java",
             "Math.max(1,", "Math.max(0,");
@@ -109,13 +109,13 @@ final class Mutants
             "notional / 20 + (0 == notional % 20 ? 0 : 1)", "notional / 20");
         add("stop that has triggered is taken", "OrderRules.java",
             "lastTicks >= draft.stopTicks :", "lastTicks > draft.stopTicks :");
-        add("amend below what is filled", "OrderDesk.java",
+        add("amend below what is filled", "OrderCommandHandler.java",
             "lots <= target.cumLots()", "lots < target.cumLots()");
-        add("older move takes it back", "OrderDesk.java",
+        add("older move takes it back", "OrderCommandHandler.java",
             "command.requestTimeNs <= target.requestTimeNs() ||", "command.requestTimeNs < 0 ||");
-        add("moved post only takes", "OrderDesk.java",
+        add("moved post only takes", "OrderCommandHandler.java",
             ".isReachedBy(priceTicks)", ".isReachedBy(target.priceTicks())");
-        add("moved buyer keeps what it held", "OrderDesk.java",
+        add("moved buyer keeps what it held", "OrderCommandHandler.java",
             "target.onMove(priceTicks, addedAmount,", "target.onMove(priceTicks, 0,");
         add("repeat is a new order", "order/OrderRegistry.java",
             "return Order.NONE != open ? found.at(open) :", "return Order.NONE != open ? null :");
@@ -127,12 +127,12 @@ final class Mutants
 
     private static void lists()
     {
-        add("part of a working order ends the pending ones", "Contingencies.java",
+        add("part of a working order ends the pending ones", "ContingencyHandler.java",
             "if (!isWorking(order.orderId()))", "if (order.orderId() > 0)");
-        add("pending pair holds twice", "PendingOrders.java", "OrderListDesk.shareHold(drafts, count);", "");
+        add("pending pair holds twice", "PendingOrderActivator.java", "OrderListHandler.shareHold(drafts, count);", "");
         add("pending order without money is placed", "OrderRules.java",
             "ubs.available(draft.payHandle) < draft.holdAmount", "ubs.available(draft.payHandle) < 0");
-        add("list exceeds the order rates", "OrderListDesk.java",
+        add("list exceeds the order rates", "OrderListHandler.java",
             "state.featureLevel >= COUNTS_ALL_ORDERS ? count : 1", "Math.min(count, 1)");
     }
 
@@ -147,13 +147,13 @@ final class Mutants
             "null == page.higher ? NONE : ticks(page.higher,", "true ? NONE : ticks(page.higher,");
         add("stop triggers above and not at", "instrument/Instrument.java",
             "anchorPriceTicks >= lowestRisingStopTicks", "anchorPriceTicks > lowestRisingStopTicks");
-        add("falling stops first", "book/WaitingOrders.java",
+        add("falling stops first", "book/StopOrderBook.java",
             "if (!rising.isEmpty() && rising.bestTicks() <= lastTicks)",
             "if (!rising.isEmpty() && rising.bestTicks() <= lastTicks && " +
                 "(falling.isEmpty() || falling.bestTicks() < lastTicks))");
-        add("trailing distance rounded down", "book/PriceFollowers.java",
+        add("trailing distance rounded down", "book/TrailingStops.java",
             "Quantities.shareRoundedUp(bestTicks, ppm)", "Quantities.shareRoundedDown(bestTicks, ppm)");
-        add("trailing stop takes the best price before it", "book/PriceFollowers.java",
+        add("trailing stop takes the best price before it", "book/TrailingStops.java",
             "if (0 == bestCount || upToNumber[bestCount - 1] < lastNumber)", "if (0 == bestCount)");
         add("trailing stop triggers at its stop price", "MatchingEngine.java",
             "if (0 == order.trailingBps() || waiting.isFollowing(order))", "if (order.trailingBps() >= 0)");
@@ -166,12 +166,12 @@ final class Mutants
 
     private static void rest()
     {
-        add("halt lets amend", "OrderDesk.java",
+        add("halt lets amend", "OrderCommandHandler.java",
             "InstrumentStatus.HALT == instrument.status()",
             "InstrumentStatus.CANCEL_ONLY == instrument.status()");
-        add("kill switch without the switch", "Administration.java",
-            "command.isCancelOrders ? sweep.cancelAll(", "command.isCancelOrders && isChange ? sweep.cancelAll(");
-        add("delisting uncrosses", "InstrumentDesk.java",
+        add("kill switch without the switch", "AdminCommandHandler.java",
+            "cancelled = command.isCancelOrders ?", "cancelled = command.isCancelOrders && isChange ?");
+        add("delisting uncrosses", "InstrumentStatusHandler.java",
             "InstrumentStatus.PRE_OPEN == oldStatus && InstrumentStatus.DELISTED != status",
             "InstrumentStatus.PRE_OPEN == oldStatus");
     }

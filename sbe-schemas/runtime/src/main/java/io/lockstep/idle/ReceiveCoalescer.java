@@ -17,7 +17,7 @@ final class ReceiveCoalescer
     private final NanoClock clock;
     private int streamId;
     private long intervalNs;
-    private Readiness socket;
+    private SocketReadiness socket;
     private int datagramsSinceIdle;
     private long resumeNs;
     private boolean isPaused;
@@ -36,7 +36,7 @@ final class ReceiveCoalescer
     }
 
     /** Wakes the stream's consumers, unless more of the batch is still in the socket. */
-    void onDatagram(final Readiness source, final int datagramStreamId)
+    void onDatagram(final SocketReadiness source, final int datagramStreamId)
     {
         if (0 != intervalNs && streamId == datagramStreamId && !isPaused)
         {

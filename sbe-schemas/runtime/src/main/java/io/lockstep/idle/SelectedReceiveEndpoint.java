@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
 {
     private final WakeupGroup group;
-    private final Readiness readiness = new Readiness();
+    private final SocketReadiness readiness = new SocketReadiness();
 
     public SelectedReceiveEndpoint(
         final UdpChannel channel,

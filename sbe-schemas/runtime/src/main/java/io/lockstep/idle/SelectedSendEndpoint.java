@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 public class SelectedSendEndpoint extends SendChannelEndpoint
 {
     private final WakeupGroup group;
-    private final Readiness readiness = new Readiness();
+    private final SocketReadiness readiness = new SocketReadiness();
 
     public SelectedSendEndpoint(
         final UdpChannel channel,

@@ -22,18 +22,18 @@ public record KeyLine(String name, String secret)
         {
             throw new SettingsException(file + ": must hold one line <name>:<secret>, not " + lines.size());
         }
-        final String line = Typed.unquoted(Typed.trimmed(lines.get(0).text()));
+        final String line = ValueSanitizer.unquoted(ValueSanitizer.trimmed(lines.get(0).text()));
         final int colon = line.indexOf(':');
-        final String secret = Typed.unquoted(Typed.trimmed(line.substring(colon + 1)));
+        final String secret = ValueSanitizer.unquoted(ValueSanitizer.trimmed(line.substring(colon + 1)));
         if (colon < 1 || secret.isEmpty())
         {
             throw new SettingsException(file + ": must hold one line <name>:<secret>, with a colon between the two");
         }
-        if (!Typed.withoutComment(secret).equals(secret))
+        if (!ValueSanitizer.withoutComment(secret).equals(secret))
         {
             throw new SettingsException(file + ": has a comment after the secret; put it on its own line");
         }
-        return new KeyLine(Typed.trimmed(line.substring(0, colon)), secret);
+        return new KeyLine(ValueSanitizer.trimmed(line.substring(0, colon)), secret);
     }
 
     @Override

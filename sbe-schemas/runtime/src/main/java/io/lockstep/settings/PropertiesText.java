@@ -35,15 +35,15 @@ public final class PropertiesText
         /** Whether the value has quotes, invisible characters or a trailing comment that may be unintended. */
         public boolean isDecorated()
         {
-            return isRemarked && !Typed.withoutComment(value).equals(value) ||
-                !Typed.unquoted(Typed.trimmed(value)).equals(value);
+            return isRemarked && !ValueSanitizer.withoutComment(value).equals(value) ||
+                !ValueSanitizer.unquoted(ValueSanitizer.trimmed(value)).equals(value);
         }
 
         /** Returns an exception whose message names this entry's key, file and line. */
         public SettingsException refusal(final String message)
         {
             final String where = place.isEmpty() ? "" : " (" + place + ")";
-            return new SettingsException(Typed.shown(key) + ": " + message + where);
+            return new SettingsException(ValueSanitizer.shown(key) + ": " + message + where);
         }
     }
 

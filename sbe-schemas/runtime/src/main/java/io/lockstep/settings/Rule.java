@@ -165,11 +165,12 @@ public final class Rule<T>
         }
         if (null != isKnown)
         {
-            return parser.apply(Typed.unquoted(Typed.trimmed(typed)));
+            return parser.apply(ValueSanitizer.unquoted(ValueSanitizer.trimmed(typed)));
         }
-        final String visible = Typed.visible(typed);
-        final String bare = Typed.withoutComment(visible);
-        for (final String text : List.of(visible, Typed.unquoted(visible), bare, Typed.unquoted(bare)))
+        final String visible = ValueSanitizer.visible(typed);
+        final String bare = ValueSanitizer.withoutComment(visible);
+        for (final String text :
+            List.of(visible, ValueSanitizer.unquoted(visible), bare, ValueSanitizer.unquoted(bare)))
         {
             final T value = parser.apply(text);
             if (null != value)
@@ -188,15 +189,16 @@ public final class Rule<T>
     public T read(final PropertiesText.Entry entry)
     {
         final String typed = entry.value();
-        if (null != isKnown && entry.isRemarked() && !Typed.withoutComment(typed).equals(typed) && !isKnownName(typed))
+        if (null != isKnown && entry.isRemarked() && !ValueSanitizer.withoutComment(typed).equals(typed) &&
+            !isKnownName(typed))
         {
-            throw entry.refusal("ends with what looks like a comment: " + Typed.shown(typed) +
+            throw entry.refusal("ends with what looks like a comment: " + ValueSanitizer.shown(typed) +
                 "; write the comment on a line of its own, or \\# for a # that belongs to the value");
         }
         final T value = parse(typed);
         if (null == value)
         {
-            throw entry.refusal("must be " + wording + ", not " + Typed.shown(typed));
+            throw entry.refusal("must be " + wording + ", not " + ValueSanitizer.shown(typed));
         }
         return value;
     }

@@ -101,13 +101,13 @@ public final class Settings
     /** Returns the key with this name, ignoring case, or null. */
     Setting<?> find(final String name)
     {
-        return byName.get(Typed.visible(name).toLowerCase(Locale.ROOT));
+        return byName.get(ValueSanitizer.visible(name).toLowerCase(Locale.ROOT));
     }
 
     /** Returns the key with this deprecated name, or null. */
     Setting<?> findByFormerName(final String name)
     {
-        return byFormerName.get(Typed.visible(name).toLowerCase(Locale.ROOT));
+        return byFormerName.get(ValueSanitizer.visible(name).toLowerCase(Locale.ROOT));
     }
 
     /** Returns the key to suggest for a misspelt name, or null. */

@@ -63,7 +63,7 @@ public final class StoreAccess
             certificateFile = settings.addOptional(store + ".tls.certificate.file", Rule.readableFile(), "none",
                 "PEM client certificate chain for mutual TLS, leaf certificate first");
             certificateKeyFile = settings.addOptional(store + ".tls.key.file", Rule.readableFile(), "none",
-                "PEM private key of the first of them, PKCS#8");
+                "PEM private key of the client certificate, in PKCS#8");
         }
 
         /**

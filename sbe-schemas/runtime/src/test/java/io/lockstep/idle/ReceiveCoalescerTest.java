@@ -21,7 +21,7 @@ class ReceiveCoalescerTest
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final SocketSleeper driver = new SocketSleeper();
-    private final Readiness readiness = new Readiness();
+    private final SocketReadiness readiness = new SocketReadiness();
     private final List<Integer> wakeups = new ArrayList<>();
     private long nowNs;
     private final ReceiveCoalescer coalescer = new ReceiveCoalescer(wakeups::add, () -> nowNs);

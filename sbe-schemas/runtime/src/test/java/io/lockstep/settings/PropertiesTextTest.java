@@ -44,13 +44,14 @@ class PropertiesTextTest
             final Properties actual = new Properties();
             parse(text.toString()).forEach((entry) -> actual.setProperty(entry.key(), entry.value()));
             actual.remove("");
-            assertEquals(expected, actual, () -> "seed " + seed + ", text " + Typed.shown(text.toString()));
+            assertEquals(expected, actual, () -> "seed " + seed + ", text " + ValueSanitizer.shown(text.toString()));
             expected.remove("a");
             actual.clear();
             parse(PropertiesText.without(text.toString(), "a"::equals))
                 .forEach((entry) -> actual.setProperty(entry.key(), entry.value()));
             actual.remove("");
-            assertEquals(expected, actual, () -> "seed " + seed + ", without a: " + Typed.shown(text.toString()));
+            assertEquals(expected, actual,
+                () -> "seed " + seed + ", without a: " + ValueSanitizer.shown(text.toString()));
         }
     }
 

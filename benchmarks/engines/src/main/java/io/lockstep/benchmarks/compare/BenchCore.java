@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.compare;
 
-import io.lockstep.benchmarks.replay.Timing;
+import io.lockstep.benchmarks.replay.RunTimer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -152,9 +152,9 @@ public final class BenchCore implements Callable<Integer>
             exchangeCoreClasspath, Files.createDirectories(work.resolve("tmp").toAbsolutePath()));
         try (StreamLibrary streams = new StreamLibrary(java, work.resolve("streams"), given))
         {
-            final Measurements measurements =
-                new Measurements(java, feature, streams, results, warmUpCount, roundCount, System.err);
-            measurements.put("machine", "", Machine.describe(javaHome));
+            final MeasurementRunner measurements =
+                new MeasurementRunner(java, feature, streams, results, warmUpCount, roundCount, System.err);
+            measurements.put("machine", "", MachineInfo.describe(javaHome));
             for (final Part part : parts)
             {
                 measure(part, measurements, streams);
@@ -162,7 +162,7 @@ public final class BenchCore implements Callable<Integer>
         }
     }
 
-    private void measure(final Part part, final Measurements measurements, final StreamLibrary streams)
+    private void measure(final Part part, final MeasurementRunner measurements, final StreamLibrary streams)
         throws IOException
     {
         final String name = part.key();
@@ -178,8 +178,8 @@ public final class BenchCore implements Callable<Integer>
                 case BALANCES -> measurements.balances(name, stream, work.resolve("balances.csv"));
                 case PROFILE -> measurements.profile(name, stream, work.resolve(stream + ".jfr"));
                 case LATENCY ->
-                    measurements.takeTurns(name, stream, Timing.LATENCY, Engine.CORE, Engine.EXCHANGE_CORE);
-                default -> measurements.takeTurns(name, stream, Timing.RUN, enginesOf(part));
+                    measurements.interleave(name, stream, RunTimer.LATENCY, Engine.CORE, Engine.EXCHANGE_CORE);
+                default -> measurements.interleave(name, stream, RunTimer.RUN, enginesOf(part));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.lockstep.benchmarks.compare;
 
-import io.lockstep.benchmarks.replay.Timing;
-import io.lockstep.benchmarks.replay.Worker;
+import io.lockstep.benchmarks.replay.RunTimer;
+import io.lockstep.benchmarks.replay.WorkerLoop;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A child process that runs a {@link Worker} and idles between requests. Single-threaded. */
+/** A child process that runs a {@link WorkerLoop} and idles between requests. Single-threaded. */
 final class EngineProcess implements AutoCloseable
 {
     private static final long END_TIMEOUT_S = 30;
@@ -33,7 +33,7 @@ final class EngineProcess implements AutoCloseable
         process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         in = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         out = process.inputReader(StandardCharsets.UTF_8);
-        while (!Worker.READY.equals(readLine()))
+        while (!WorkerLoop.READY.equals(readLine()))
         {
             // Skip any output of libraries before the ready line.
         }
@@ -57,13 +57,13 @@ final class EngineProcess implements AutoCloseable
     /**
      * Requests one run over fresh state, and returns its values by name.
      *
-     * @param what {@link Timing#RUN} or {@link Timing#LATENCY}.
+     * @param what {@link RunTimer#RUN} or {@link RunTimer#LATENCY}.
      * @throws IOException if the process exits instead.
      */
     Map<String, String> ask(final String what) throws IOException
     {
         in.println(what);
-        return Timing.parse(readLine());
+        return RunTimer.parse(readLine());
     }
 
     @Override

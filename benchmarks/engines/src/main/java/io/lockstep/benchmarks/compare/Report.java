@@ -93,9 +93,9 @@ final class Report
             final List<String> their = results.values(java, part.key(), stream, theirs.key(), name);
             if (!our.isEmpty() && !their.isEmpty())
             {
-                final Series ratio = Series.of(our).ratioOf(Series.of(their));
+                final RoundValues ratio = RoundValues.of(our).ratioOf(RoundValues.of(their));
                 table.append(String.format(Locale.ROOT, "| %s%s | %,.0f | %,.0f | **%.2f** (%.2f–%.2f) |%n",
-                    stream, suffix, Series.of(our).median(), Series.of(their).median(),
+                    stream, suffix, RoundValues.of(our).median(), RoundValues.of(their).median(),
                     ratio.median(), ratio.min(), ratio.max()));
             }
         }
@@ -127,7 +127,7 @@ final class Report
                 java, Part.LATENCY.key(), stream, engine.key(), kind + "." + percentile + "_ns");
             if (!values.isEmpty())
             {
-                columns.add(String.format(Locale.ROOT, "%,.0f", Series.of(values).median()));
+                columns.add(String.format(Locale.ROOT, "%,.0f", RoundValues.of(values).median()));
             }
         }
         return String.join(" / ", columns);
@@ -180,7 +180,7 @@ final class Report
             final List<String> values = results.values(java, part.key(), stream, engine.key(), "cpu_ns");
             final long number = Long.parseLong(stream.substring(stream.lastIndexOf('-') + 1));
             points.put(number >= 1_000_000 ? number / 1_000_000 + "M" : number >= 1000 ? number / 1000 + "k" :
-                Long.toString(number), Series.of(values).median());
+                Long.toString(number), RoundValues.of(values).median());
         }
         return new SvgPlot.Line(name, points, !engine.isOurs);
     }

@@ -83,7 +83,7 @@ final class StreamLibrary implements AutoCloseable
             final Path making = folder.resolve(name + ".making");
             final List<String> command = new ArrayList<>(List.of("make", making.toString()));
             command.addAll(arguments.get(name));
-            Programs.run(java.exchangeCore("3g", command));
+            ProcessRunner.run(java.exchangeCore("3g", command));
             Files.move(making, made);
         }
         return made.resolve("commands.bin");

@@ -18,7 +18,7 @@ final class BalanceComparison
 {
     private static final int COLUMNS = 4;
 
-    private final StreamTranslation translation;
+    private final StreamTranslator translation;
     /** By user and currency: the extra amount that exchange-core holds because of reserve prices. */
     private final Map<Long, Map<Integer, Long>> heldHigher = new HashMap<>();
     private int comparedCount;
@@ -28,9 +28,9 @@ final class BalanceComparison
      * Runs the comparison.
      *
      * @param file exchange-core's balances as CSV: uid, currency, free, locked.
-     * @throws BadInput if the file is malformed.
+     * @throws BadInputException if the file is malformed.
      */
-    BalanceComparison(final CommandStream stream, final StreamTranslation translation, final Path file)
+    BalanceComparison(final CommandStream stream, final StreamTranslator translation, final Path file)
         throws IOException
     {
         this.translation = translation;
@@ -73,7 +73,7 @@ final class BalanceComparison
         }
         catch (final NumberFormatException ex)
         {
-            throw BadInput.of(file, "line " + (row + 1), "row", "must be uid,currency,free,locked", text);
+            throw BadInputException.of(file, "line " + (row + 1), "row", "must be uid,currency,free,locked", text);
         }
     }
 

@@ -15,7 +15,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * The market for a {@link BookMessages} file: one instrument whose tick and lot are one minor unit, and accounts funded
  * for all their orders. If that total would overflow, a single account gets the maximum amount.
  */
-final class BookMarket implements Market
+final class BookMarket implements ReplayMarket
 {
     static final int INSTRUMENT_ID = 1;
 

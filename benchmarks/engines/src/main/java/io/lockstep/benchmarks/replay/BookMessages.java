@@ -25,7 +25,7 @@ final class BookMessages
     /**
      * Validates the little-endian content of a file. The path is for error messages.
      *
-     * @throws BadInput if the content violates the format.
+     * @throws BadInputException if the content violates the format.
      */
     BookMessages(final Path file, final ByteBuffer buffer)
     {
@@ -33,17 +33,17 @@ final class BookMessages
         this.buffer = buffer;
         if (buffer.limit() < HEADER_LENGTH)
         {
-            throw BadInput.of(
+            throw BadInputException.of(
                 file, "header", "length", "the header has " + HEADER_LENGTH + " bytes", buffer.limit());
         }
         if (1 != buffer.getInt(8))
         {
-            throw BadInput.of(file, "header", "version", "must be 1", buffer.getInt(8));
+            throw BadInputException.of(file, "header", "version", "must be 1", buffer.getInt(8));
         }
         final long expectedLength = HEADER_LENGTH + (buffer.getInt(12) & 0xFFFF_FFFFL) * RECORD_LENGTH;
         if (buffer.limit() != expectedLength)
         {
-            throw BadInput.of(file, "whole file", "length",
+            throw BadInputException.of(file, "whole file", "length",
                 "the count in the header makes it " + expectedLength + " bytes", buffer.limit());
         }
         count = buffer.getInt(12);
@@ -80,9 +80,9 @@ final class BookMessages
     }
 
     /** Returns the exception for an invalid field of a record. */
-    BadInput bad(final int message, final String field, final String rule, final Object found)
+    BadInputException bad(final int message, final String field, final String rule, final Object found)
     {
-        return BadInput.of(file, "record " + message, field, rule, found);
+        return BadInputException.of(file, "record " + message, field, rule, found);
     }
 
     int count()

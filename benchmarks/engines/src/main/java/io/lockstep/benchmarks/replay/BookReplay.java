@@ -16,22 +16,22 @@ final class BookReplay
     private static final int SHA256_LENGTH = 64;
 
     private final Path file;
-    private final BookTranslation translation;
+    private final BookTranslator translation;
     private final ReplayResult result = new ReplayResult();
 
     /**
      * Runs the replay and the comparison.
      *
-     * @throws BadInput if the messages or the expected results are malformed.
+     * @throws BadInputException if the messages or the expected results are malformed.
      */
     BookReplay(final Path file, final ByteBuffer buffer) throws IOException
     {
         this.file = file;
         final BookMessages messages = new BookMessages(file, buffer);
-        translation = new BookTranslation(messages).run();
-        if (null != translation.refusal())
+        translation = new BookTranslator(messages).run();
+        if (null != translation.rejection())
         {
-            result.differs(file + ": " + translation.refusal());
+            result.differs(file + ": " + translation.rejection());
             return;
         }
         result.values().put("messages", Integer.toString(messages.count()));
@@ -75,7 +75,7 @@ final class BookReplay
             final String[] fields = rows.get(i).split(",", -1);
             if (3 != fields.length || SHA256_LENGTH != fields[2].length())
             {
-                throw BadInput.of(
+                throw BadInputException.of(
                     hashesFile, "line " + (i + 1), "row", "must be file,messages,SHA-256", rows.get(i));
             }
             if (fields[0].equals(file.getFileName().toString()))
@@ -102,7 +102,7 @@ final class BookReplay
         return result;
     }
 
-    BookTranslation translation()
+    BookTranslator translation()
     {
         return translation;
     }

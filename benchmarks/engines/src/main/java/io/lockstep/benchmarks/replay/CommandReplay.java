@@ -16,13 +16,13 @@ final class CommandReplay
 
     private final Path file;
     private final CommandStream stream;
-    private final StreamTranslation translation;
+    private final StreamTranslator translation;
     private final ReplayResult result = new ReplayResult();
 
     /**
      * Runs the replay and the comparison.
      *
-     * @throws BadInput if the stream or the expected results are malformed.
+     * @throws BadInputException if the stream or the expected results are malformed.
      */
     CommandReplay(final Path file, final ByteBuffer buffer) throws IOException
     {
@@ -35,10 +35,10 @@ final class CommandReplay
             Files.exists(eventsFile) ? new ExpectedEvents(eventsFile, StreamFiles.map(eventsFile)) : null;
         final StreamDigests digests = new StreamDigests();
         final StreamRecorder recorder = new StreamRecorder(stream, events, digests);
-        translation = new StreamTranslation(stream, recorder).run();
-        if (null != translation.refusal())
+        translation = new StreamTranslator(stream, recorder).run();
+        if (null != translation.rejection())
         {
-            result.differs(file + ": " + translation.refusal());
+            result.differs(file + ": " + translation.rejection());
             return;
         }
         final StreamState state = new StreamState(stream, translation, digests, hasTables());
@@ -93,7 +93,7 @@ final class CommandReplay
             final int count = values.commonNames(result.values()).size();
             if (0 == count)
             {
-                throw BadInput.of(file.resolveSibling(ExpectedValues.FILE_NAME),
+                throw BadInputException.of(file.resolveSibling(ExpectedValues.FILE_NAME),
                     "must hold at least one name=value line for a value that replay prints");
             }
             result.checked(count);
@@ -133,7 +133,7 @@ final class CommandReplay
         return result;
     }
 
-    StreamTranslation translation()
+    StreamTranslator translation()
     {
         return translation;
     }

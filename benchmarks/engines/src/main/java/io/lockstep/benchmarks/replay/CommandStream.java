@@ -89,7 +89,7 @@ public final class CommandStream
     /**
      * Validates the little-endian content of a file. The path is for error messages.
      *
-     * @throws BadInput if the content violates the format.
+     * @throws BadInputException if the content violates the format.
      */
     CommandStream(final Path file, final ByteBuffer buffer)
     {
@@ -110,7 +110,7 @@ public final class CommandStream
             HEADER_LENGTH + (long)RECORD_LENGTH * ((long)symbolCount + setupCount + fillCount + benchCount);
         if (buffer.limit() != expectedLength)
         {
-            throw BadInput.of(file, "whole file", "length",
+            throw BadInputException.of(file, "whole file", "length",
                 "the counts in the header make it " + expectedLength + " bytes", buffer.limit());
         }
         checkSymbols();
@@ -139,9 +139,9 @@ public final class CommandStream
             orderId(command), price(command), size(command), reserveBidPrice(command));
     }
 
-    BadInput badHeader(final String field, final String rule, final Object found)
+    BadInputException badHeader(final String field, final String rule, final Object found)
     {
-        return BadInput.of(file, "header", field, rule, found);
+        return BadInputException.of(file, "header", field, rule, found);
     }
 
     private void requireHeader(final String field, final int offset, final int value)
@@ -169,25 +169,25 @@ public final class CommandStream
             final String place = "symbol " + symbol;
             if (!symbolIds.add(symbolId(symbol)))
             {
-                throw BadInput.of(file, place, "symbolId", "must be unique", symbolId(symbol));
+                throw BadInputException.of(file, place, "symbolId", "must be unique", symbolId(symbol));
             }
             final int type = buffer.getInt(symbolAt(symbol) + 4);
             if (0 != type)
             {
-                throw BadInput.of(file, place, "type", "must be 0, a currency exchange pair", type);
+                throw BadInputException.of(file, place, "type", "must be 0, a currency exchange pair", type);
             }
             if (baseCurrency(symbol) == quoteCurrency(symbol))
             {
-                throw BadInput.of(
+                throw BadInputException.of(
                     file, place, "quoteCurrency", "must differ from the base currency", quoteCurrency(symbol));
             }
             if (baseScaleK(symbol) < 1)
             {
-                throw BadInput.of(file, place, "baseScaleK", "must be at least 1", baseScaleK(symbol));
+                throw BadInputException.of(file, place, "baseScaleK", "must be at least 1", baseScaleK(symbol));
             }
             if (quoteScaleK(symbol) < 1)
             {
-                throw BadInput.of(file, place, "quoteScaleK", "must be at least 1", quoteScaleK(symbol));
+                throw BadInputException.of(file, place, "quoteScaleK", "must be at least 1", quoteScaleK(symbol));
             }
         }
     }
@@ -230,14 +230,14 @@ public final class CommandStream
     }
 
     /** Returns the exception for an invalid field of a record. */
-    BadInput bad(final int command, final String field, final String rule, final Object found)
+    BadInputException bad(final int command, final String field, final String rule, final Object found)
     {
-        return BadInput.of(file, "record " + command, field, rule, found);
+        return BadInputException.of(file, "record " + command, field, rule, found);
     }
 
-    BadInput badSymbol(final int symbol, final String field, final String rule, final Object found)
+    BadInputException badSymbol(final int symbol, final String field, final String rule, final Object found)
     {
-        return BadInput.of(file, "symbol " + symbol, field, rule, found);
+        return BadInputException.of(file, "symbol " + symbol, field, rule, found);
     }
 
     int symbolCount()

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 final class CoreRun implements TimedRun
 {
     private final PreparedCommands commands;
-    private final Market market;
+    private final ReplayMarket market;
     private final int benchStart;
     private final InstrumentRules rules;
     private final CoreMode mode;
@@ -45,13 +45,13 @@ final class CoreRun implements TimedRun
     /** {@code benchStart} is the index of the first timed command. */
     CoreRun(
         final PreparedCommands commands,
-        final Market market,
+        final ReplayMarket market,
         final int benchStart,
         final InstrumentRules rules,
         final CoreMode mode)
     {
         this.commands = commands;
-        commands.ordersBefore(PastOrders.COUNT);
+        commands.ordersBefore(ClosedOrderPreloader.COUNT);
         commands.hasRandomIds(CoreMode.RANDOM_IDS == mode);
         this.market = market;
         this.benchStart = benchStart;
@@ -74,7 +74,7 @@ final class CoreRun implements TimedRun
             encoded.beginCommand(1);
         }
         market.open(machine, rules);
-        PastOrders.placeIn(machine);
+        ClosedOrderPreloader.placeIn(machine);
         if (null != encoded)
         {
             encoded.endCommand();

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * The {@link Worker} process for Lockstep's core. It verifies the stream's expected results before timing it. The
+ * The {@link WorkerLoop} process for Lockstep's core. It verifies the stream's expected results before timing it. The
  * arguments are the {@link CoreMode} and the stream file.
  */
 public final class CoreWorker
@@ -31,7 +31,7 @@ public final class CoreWorker
         try (IsolatedCore core = new IsolatedCore(commands, benchStart, streamFile,
             CoreMode.valueOf(arguments[0].toUpperCase(Locale.ROOT)), InstrumentRules.FULL))
         {
-            Worker.serve(core);
+            WorkerLoop.serve(core);
         }
     }
 }

@@ -128,18 +128,18 @@ final class ExchangeCoreLedger
         final long size = stream.size(command);
         final long reserve = stream.reserveBidPrice(command);
         final boolean isBudget = CommandStream.FOK_BUDGET == stream.orderType(command);
-        final boolean isPriceRefused = isBid ? (isBudget ? reserve != price : reserve < price) :
+        final boolean isPriceRejected = isBid ? (isBudget ? reserve != price : reserve < price) :
             Math.multiplyExact(price, stream.quoteScaleK(symbol)) < stream.takerFee(symbol);
-        if (isPriceRefused)
+        if (isPriceRejected)
         {
-            return ExchangeCoreResult.RISK_REFUSED;
+            return ExchangeCoreResult.RISK_REJECTED;
         }
         final long amount = !isBid ? Math.multiplyExact(size, stream.baseScaleK(symbol)) :
             isBudget ? budgetHold(symbol, size, price) : bidHold(symbol, size, reserve);
         final int currency = isBid ? stream.quoteCurrency(symbol) : stream.baseCurrency(symbol);
         if (profile.free(currency) < amount)
         {
-            return ExchangeCoreResult.RISK_REFUSED;
+            return ExchangeCoreResult.RISK_REJECTED;
         }
         profile.add(currency, -amount);
         return ExchangeCoreResult.SUCCESS;

@@ -5,7 +5,7 @@ final class ExchangeCoreResult
 {
     static final int SUCCESS = 100;
     static final int UNKNOWN_USER = -1001;
-    static final int RISK_REFUSED = -2001;
+    static final int RISK_REJECTED = -2001;
     static final int UNKNOWN_ORDER = -3002;
     static final int UNKNOWN_SYMBOL = -3005;
     static final int MOVE_OVER_RESERVE = -3041;

@@ -25,7 +25,7 @@ final class ExpectedEvents
     /**
      * Wraps the little-endian content of a file. The path is for error messages.
      *
-     * @throws BadInput if the last record is truncated.
+     * @throws BadInputException if the last record is truncated.
      */
     ExpectedEvents(final Path file, final ByteBuffer buffer)
     {
@@ -34,7 +34,7 @@ final class ExpectedEvents
         count = buffer.limit() / RECORD_LENGTH;
         if (0 != buffer.limit() % RECORD_LENGTH)
         {
-            throw BadInput.of(
+            throw BadInputException.of(
                 file, "record " + count, "length", "records have " + RECORD_LENGTH + " bytes",
                 buffer.limit() % RECORD_LENGTH);
         }

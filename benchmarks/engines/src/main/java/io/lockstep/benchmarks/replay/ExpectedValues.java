@@ -24,7 +24,7 @@ final class ExpectedValues
     /**
      * Reads the file.
      *
-     * @throws BadInput if it is not UTF-8 text, or repeats a name.
+     * @throws BadInputException if it is not UTF-8 text, or repeats a name.
      */
     ExpectedValues(final Path file) throws IOException
     {
@@ -37,7 +37,8 @@ final class ExpectedValues
             if (equals > 0 && '#' != line.charAt(0) &&
                 null != values.put(line.substring(0, equals), line.substring(equals + 1)))
             {
-                throw BadInput.of(file, "line " + (i + 1), line.substring(0, equals), "must be given once", line);
+                throw BadInputException.of(
+                    file, "line " + (i + 1), line.substring(0, equals), "must be given once", line);
             }
         }
     }
@@ -50,7 +51,7 @@ final class ExpectedValues
         }
         catch (final MalformedInputException ex)
         {
-            throw BadInput.of(file, "must be text in UTF-8");
+            throw BadInputException.of(file, "must be text in UTF-8");
         }
     }
 

@@ -78,7 +78,7 @@ final class IsolatedCore implements UnaryOperator<String>, AutoCloseable
     /** Performs one timed run and returns its values by name. */
     Map<String, String> run()
     {
-        return Timing.parse(apply(Timing.RUN));
+        return RunTimer.parse(apply(RunTimer.RUN));
     }
 
     @Override

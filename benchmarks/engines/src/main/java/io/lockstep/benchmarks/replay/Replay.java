@@ -92,7 +92,7 @@ public final class Replay implements Callable<Integer>
             .setErr(new PrintWriter(err, true))
             .setExecutionExceptionHandler((failure, commandLine, parsed) ->
             {
-                if (failure instanceof BadInput || failure instanceof IOException)
+                if (failure instanceof BadInputException || failure instanceof IOException)
                 {
                     err.println("replay: " + failure.getMessage());
                     return BAD_INPUT;
@@ -149,7 +149,7 @@ public final class Replay implements Callable<Integer>
         }
         else
         {
-            throw BadInput.of(stream, "header", "magic",
+            throw BadInputException.of(stream, "header", "magic",
                 "must be XCMDSTR1 or, as a little-endian number, MEBW_001", Long.toHexString(magic));
         }
         if (runCount > 0 && !result.isDifferent())

@@ -22,7 +22,7 @@ final class ReplayListener extends NoEvents
     private final ExchangeCoreLedger ledger;
     private StreamOrder arriving;
     private long remainderLots;
-    private RejectCode refusal = RejectCode.NONE;
+    private RejectCode rejection = RejectCode.NONE;
 
     ReplayListener(final StreamRecorder recorder, final ExchangeCoreLedger ledger)
     {
@@ -44,15 +44,15 @@ final class ReplayListener extends NoEvents
     }
 
     /** Returns the code of an unexpected reject by the core, or NONE. */
-    RejectCode refusal()
+    RejectCode rejection()
     {
-        return refusal;
+        return rejection;
     }
 
     /** Clears the last reject, which was expected. */
-    void forgetRefusal()
+    void clearRejection()
     {
-        refusal = RejectCode.NONE;
+        rejection = RejectCode.NONE;
     }
 
     StreamOrder orderOf(final long ourOrderId)
@@ -169,6 +169,6 @@ final class ReplayListener extends NoEvents
         final int assetId,
         final RequestId requestId)
     {
-        refusal = code;
+        rejection = code;
     }
 }

@@ -29,14 +29,14 @@ public final class StreamFiles implements AutoCloseable
     private final boolean isTemporary;
     private final List<Path> streams;
 
-    /** @throws BadInput if the path does not exist, is a corrupt archive, or has no streams. */
+    /** @throws BadInputException if the path does not exist, is a corrupt archive, or has no streams. */
     public StreamFiles(final Path given) throws IOException
     {
         this.given = given;
         final String name = String.valueOf(given.getFileName()).toLowerCase(Locale.ROOT);
         if (!Files.isReadable(given))
         {
-            throw BadInput.of(given, "must be a file or folder that can be read");
+            throw BadInputException.of(given, "must be a file or folder that can be read");
         }
         isTemporary = !Files.isDirectory(given) && Stream.of(ARCHIVE_ENDINGS).anyMatch(name::endsWith);
         root = isTemporary ? unpack(given) : given;
@@ -48,7 +48,7 @@ public final class StreamFiles implements AutoCloseable
         if (streams.isEmpty())
         {
             close();
-            throw BadInput.of(given, "must hold at least one stream, a file that ends in .bin");
+            throw BadInputException.of(given, "must hold at least one stream, a file that ends in .bin");
         }
     }
 
@@ -71,7 +71,7 @@ public final class StreamFiles implements AutoCloseable
         catch (final IOException ex)
         {
             delete(folder);
-            throw BadInput.of(archive, "needs the program tar to be unpacked; unpack it and name the folder");
+            throw BadInputException.of(archive, "needs the program tar to be unpacked; unpack it and name the folder");
         }
         try (InputStream said = tar.getInputStream();
             BufferedReader reader = new BufferedReader(new InputStreamReader(said, StandardCharsets.UTF_8)))
@@ -81,7 +81,7 @@ public final class StreamFiles implements AutoCloseable
             if (0 != tar.waitFor())
             {
                 delete(folder);
-                throw BadInput.of(archive, "cannot be unpacked: " + complaint);
+                throw BadInputException.of(archive, "cannot be unpacked: " + complaint);
             }
             return folder;
         }
@@ -107,7 +107,7 @@ public final class StreamFiles implements AutoCloseable
     /**
      * Memory-maps a file, little-endian.
      *
-     * @throws BadInput if it has 2 GiB or more.
+     * @throws BadInputException if it has 2 GiB or more.
      */
     static ByteBuffer map(final Path file) throws IOException
     {
@@ -115,7 +115,7 @@ public final class StreamFiles implements AutoCloseable
         {
             if (channel.size() > Integer.MAX_VALUE)
             {
-                throw BadInput.of(file, "must be smaller than 2 GiB");
+                throw BadInputException.of(file, "must be smaller than 2 GiB");
             }
             return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()).order(ByteOrder.LITTLE_ENDIAN);
         }

@@ -18,7 +18,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * Maps a stream's currencies and symbols exactly to Lockstep assets and instruments: one lot is {@code baseScaleK}
  * minor base units, and costs {@code quoteScaleK} minor quote units per price step.
  */
-final class StreamMarket implements Market
+final class StreamMarket implements ReplayMarket
 {
     private static final int ASSET_SCALE = 18;
 
@@ -27,7 +27,7 @@ final class StreamMarket implements Market
     private final Map<Integer, Integer> symbolById = new HashMap<>();
     private final int[] priceScales;
 
-    /** @throws BadInput if a symbol cannot be represented as an instrument. */
+    /** @throws BadInputException if a symbol cannot be represented as an instrument. */
     StreamMarket(final CommandStream stream)
     {
         this.stream = stream;

@@ -30,7 +30,7 @@ final class StreamState implements StateVisitor
     private static final Comparator<Long> BIDS = Comparator.reverseOrder();
 
     private final CommandStream stream;
-    private final StreamTranslation translation;
+    private final StreamTranslator translation;
     private final StreamDigests digests;
     private final boolean hasRows;
     private final Map<Integer, TreeMap<Long, List<StreamOrder>>> asks = new TreeMap<>();
@@ -48,7 +48,7 @@ final class StreamState implements StateVisitor
     /** {@code hasRows} selects whether the CSV rows are built, which takes memory. */
     StreamState(
         final CommandStream stream,
-        final StreamTranslation translation,
+        final StreamTranslator translation,
         final StreamDigests digests,
         final boolean hasRows)
     {

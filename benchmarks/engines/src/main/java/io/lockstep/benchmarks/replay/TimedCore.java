@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 public final class TimedCore implements UnaryOperator<String>, Closeable
 {
     private final CoreRun run;
-    private final Timing timing;
+    private final RunTimer timing;
 
     /**
      * Takes only JDK types, because it is called across class loaders.
@@ -26,9 +26,9 @@ public final class TimedCore implements UnaryOperator<String>, Closeable
         final long[] commands, final int benchStart, final Path streamFile, final String mode, final String rules)
         throws IOException
     {
-        run = new CoreRun(new PreparedCommands(commands), Market.of(streamFile), benchStart,
+        run = new CoreRun(new PreparedCommands(commands), ReplayMarket.of(streamFile), benchStart,
             InstrumentRules.valueOf(rules), CoreMode.valueOf(mode));
-        timing = new Timing(run);
+        timing = new RunTimer(run);
     }
 
     @Override

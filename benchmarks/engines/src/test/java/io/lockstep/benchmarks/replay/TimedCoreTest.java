@@ -25,7 +25,7 @@ class TimedCoreTest
 
     private StreamFiles files;
     private Path stream;
-    private StreamTranslation translation;
+    private StreamTranslator translation;
 
     @BeforeEach
     void translate() throws IOException
@@ -91,7 +91,7 @@ class TimedCoreTest
     {
         try (IsolatedCore core = core(CoreMode.CORE))
         {
-            final Map<String, String> latency = Timing.parse(core.apply(Timing.LATENCY));
+            final Map<String, String> latency = RunTimer.parse(core.apply(RunTimer.LATENCY));
 
             assertEquals(TIMED_COMMANDS, latency.keySet().stream().filter((name) -> name.endsWith(".count"))
                 .mapToInt((name) -> Integer.parseInt(latency.get(name))).sum(), latency.toString());

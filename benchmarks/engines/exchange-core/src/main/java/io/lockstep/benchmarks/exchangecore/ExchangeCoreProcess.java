@@ -3,8 +3,8 @@ package io.lockstep.benchmarks.exchangecore;
 import exchange.core2.core.common.CoreSymbolSpecification;
 import io.lockstep.benchmarks.replay.CommandStream;
 import io.lockstep.benchmarks.replay.TimedRun;
-import io.lockstep.benchmarks.replay.Timing;
-import io.lockstep.benchmarks.replay.Worker;
+import io.lockstep.benchmarks.replay.RunTimer;
+import io.lockstep.benchmarks.replay.WorkerLoop;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.List;
  * <pre>
  * make DIR NAME=VALUE...      write a stream and what is expected of it; {@link WorkloadShape} has the names
  * balances STREAM FILE        write the final balances without fees
- * inline|pipeline|journal STREAM    be timed, see {@link Worker}
+ * inline|pipeline|journal STREAM    be timed, see {@link WorkerLoop}
  * </pre>
  */
 public final class ExchangeCoreProcess
@@ -36,7 +36,7 @@ public final class ExchangeCoreProcess
             {
                 try (TimedRun run = run(arguments[0], CommandStream.read(path)))
                 {
-                    Worker.serve(new Timing(run));
+                    WorkerLoop.serve(new RunTimer(run));
                 }
             }
         }

@@ -3,7 +3,7 @@ package io.lockstep.benchmarks.exchangecore;
 import io.lockstep.benchmarks.replay.CommandStream;
 import io.lockstep.benchmarks.replay.StreamDigests;
 import io.lockstep.benchmarks.replay.StreamFiles;
-import io.lockstep.benchmarks.replay.Timing;
+import io.lockstep.benchmarks.replay.RunTimer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,11 +124,11 @@ class ExchangeCoreTest
     void shouldTimeEveryKindOfCommand() throws IOException
     {
         final CommandStream stream = CommandStream.read(make("made", "depth=200", "commands=3000"));
-        final Timing timing =
-            new Timing(new InlineRun(InlineExchange.symbols(stream, false), new DecodedCommands(stream)));
+        final RunTimer timing =
+            new RunTimer(new InlineRun(InlineExchange.symbols(stream, false), new DecodedCommands(stream)));
 
-        assertEquals("3000", Timing.parse(timing.apply(Timing.RUN)).get("commands"));
-        final Map<String, String> latency = Timing.parse(timing.apply(Timing.LATENCY));
+        assertEquals("3000", RunTimer.parse(timing.apply(RunTimer.RUN)).get("commands"));
+        final Map<String, String> latency = RunTimer.parse(timing.apply(RunTimer.LATENCY));
         assertTrue(Integer.parseInt(latency.get("move.count")) > 1500, latency.toString());
     }
 }

@@ -1,0 +1,161 @@
+package io.lockstep.benchmarks.compare;
+
+import io.lockstep.benchmarks.replay.CapacityRun;
+import io.lockstep.benchmarks.replay.Replay;
+import io.lockstep.benchmarks.replay.RunTimer;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Runs the measurements and stores their results. Compared engines are alive at the same time, but their runs are
+ * interleaved, so only one is busy. Single-threaded.
+ */
+final class MeasurementRunner
+{
+    /** Enough for more than a million resting orders in either engine. */
+    private static final String LARGE_HEAP = "4g";
+    private static final String HEAP = "2g";
+    private static final int PROFILED_RUNS = 20;
+
+    private final JavaCommands java;
+    private final int feature;
+    private final StreamLibrary streams;
+    private final Results results;
+    private final int warmUpCount;
+    private final int roundCount;
+    private final PrintStream progress;
+
+    /**
+     * @param feature Java feature release, such as 17.
+     * @param warmUpCount unmeasured rounds.
+     * @param roundCount measured rounds; in each, every engine runs once.
+     * @param progress receives progress lines for the user.
+     */
+    MeasurementRunner(
+        final JavaCommands java,
+        final int feature,
+        final StreamLibrary streams,
+        final Results results,
+        final int warmUpCount,
+        final int roundCount,
+        final PrintStream progress)
+    {
+        this.java = java;
+        this.feature = feature;
+        this.streams = streams;
+        this.results = results;
+        this.warmUpCount = warmUpCount;
+        this.roundCount = roundCount;
+        this.progress = progress;
+    }
+
+    private static String heap(final String stream)
+    {
+        return stream.endsWith("-1000000") || stream.endsWith("-1m") ? LARGE_HEAP : HEAP;
+    }
+
+    /**
+     * Times the engines over a stream, in interleaved rounds.
+     *
+     * @param what {@link RunTimer#RUN} or {@link RunTimer#LATENCY}.
+     */
+    void interleave(final String part, final String stream, final String what, final Engine... engines)
+        throws IOException
+    {
+        progress.println(part + ": " + stream);
+        final Path file = streams.file(stream);
+        final List<Results.Row> rows = new ArrayList<>();
+        final List<EngineProcess> processes = new ArrayList<>();
+        try
+        {
+            for (final Engine engine : engines)
+            {
+                // Start them sequentially, because loading a stream keeps two processor cores busy.
+                processes.add(new EngineProcess(engine, java.worker(engine, heap(stream), file, List.of())));
+            }
+            for (int round = 1 - warmUpCount; round <= roundCount; round++)
+            {
+                for (final EngineProcess process : processes)
+                {
+                    final Map<String, String> values = process.ask(what);
+                    if (round > 0)
+                    {
+                        Results.add(rows, feature, part, stream, process.engine().key(), round, values);
+                        progress.println("  " + round + " " + process.engine().key() + " " + values);
+                    }
+                }
+            }
+        }
+        finally
+        {
+            processes.forEach(EngineProcess::close);
+        }
+        Results.add(rows, feature, part, stream, "", 0, Map.of("load_average", String.format(
+            Locale.ROOT, "%.1f", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage())));
+        results.replace(rows);
+    }
+
+    /** Stores values that are measured only once. */
+    void put(final String part, final String stream, final Map<String, String> values) throws IOException
+    {
+        progress.println(part + ": " + stream + " " + values);
+        final List<Results.Row> rows = new ArrayList<>();
+        Results.add(rows, feature, part, stream, "", 0, values);
+        results.replace(rows);
+    }
+
+    /**
+     * Runs a stream without fees through both engines, and compares the final balances.
+     *
+     * @param balances file that receives exchange-core's balances.
+     * @throws IOException if the balances differ or an engine fails.
+     */
+    void balances(final String part, final String stream, final Path balances) throws IOException
+    {
+        final String file = streams.file(stream).toString();
+        ProcessRunner.run(java.exchangeCore(LARGE_HEAP, List.of("balances", file, balances.toString())));
+        ProcessRunner.run(java.ours(LARGE_HEAP, List.of(), Replay.class.getName(),
+            List.of(file, "--runs", "0", "--zero-fee-balances", balances.toString())));
+        put(part, stream, Map.of("balances", "equal"));
+    }
+
+    /**
+     * Fills a core with accounts and orders in a 4 GiB heap.
+     *
+     * @throws IOException if they do not fit.
+     */
+    void capacity(final String part, final int accounts, final int orders) throws IOException
+    {
+        final Map<String, String> values = new LinkedHashMap<>();
+        for (final String line : ProcessRunner.run(java.ours(LARGE_HEAP, List.of(), CapacityRun.class.getName(),
+            List.of(Integer.toString(accounts), Integer.toString(orders)))))
+        {
+            values.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
+        }
+        put(part, "", values);
+    }
+
+    /** Profiles Lockstep's core with Flight Recorder, writing the recording to {@code samples}. */
+    void profile(final String part, final String stream, final Path samples) throws IOException
+    {
+        try (EngineProcess process = new EngineProcess(Engine.CORE, java.worker(
+            Engine.CORE, heap(stream), streams.file(stream), List.of(
+                "-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints",
+                "-XX:StartFlightRecording=filename=" + samples + ",settings=profile"))))
+        {
+            for (int run = 0; run < PROFILED_RUNS; run++)
+            {
+                process.ask(RunTimer.RUN);
+            }
+        }
+        put(part, stream, ProfileReport.read(samples));
+    }
+}

@@ -1,0 +1,94 @@
+package io.lockstep.core;
+
+import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/**
+ * Changes the status of an instrument. Leaving PRE_OPEN runs an auction, and delisting cancels all orders. A return to
+ * TRADING triggers the stop orders whose prices were reached in the meantime.
+ */
+final class InstrumentStatusHandler
+{
+    private static final RequestId NO_REQUEST_ID = new RequestId();
+
+    private final ExchangeState state;
+    private final MatchingEngine engine;
+    private final BulkCancelHandler bulkCancels;
+    private final Auction auction;
+    private final ExchangeEvents events;
+    private final CommandOutcome outcome;
+
+    InstrumentStatusHandler(
+        final ExchangeState state,
+        final MatchingEngine engine,
+        final BulkCancelHandler bulkCancels,
+        final ExchangeEvents events,
+        final CommandOutcome outcome)
+    {
+        this.state = state;
+        this.engine = engine;
+        this.bulkCancels = bulkCancels;
+        this.auction = new Auction(engine, state);
+        this.events = events;
+        this.outcome = outcome;
+    }
+
+    CommandOutcome setStatus(final int instrumentId, final InstrumentStatus status)
+    {
+        final Instrument instrument = state.referenceData.instrument(instrumentId);
+        if (null != status && null != instrument && instrument.status() == status)
+        {
+            return outcome.duplicate();
+        }
+        final RejectCode code = null == status ? RejectCode.INVALID_ENUM_VALUE :
+            null == instrument ? RejectCode.UNKNOWN_INSTRUMENT :
+            InstrumentStatus.DELISTED == instrument.status() ? RejectCode.INVALID_COMBINATION : RejectCode.NONE;
+        if (RejectCode.NONE != code)
+        {
+            events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
+            return outcome.reject(code);
+        }
+        change(instrument, status);
+        return outcome;
+    }
+
+    /** An instrument in PRE_OPEN is left alone: nothing trades in that state, and leaving it would run the auction. */
+    CommandOutcome haltTrading()
+    {
+        boolean isChange = false;
+        for (int instrumentId = 1; instrumentId <= ExchangeLimits.MAX_INSTRUMENTS; instrumentId++)
+        {
+            final Instrument instrument = state.referenceData.instrument(instrumentId);
+            if (null != instrument && (InstrumentStatus.TRADING == instrument.status() ||
+                InstrumentStatus.POST_ONLY == instrument.status()))
+            {
+                change(instrument, InstrumentStatus.HALT);
+                isChange = true;
+            }
+        }
+        return isChange ? outcome : outcome.duplicate();
+    }
+
+    private void change(final Instrument instrument, final InstrumentStatus status)
+    {
+        final InstrumentStatus oldStatus = instrument.status();
+        auction.clear();
+        if (InstrumentStatus.PRE_OPEN == oldStatus && InstrumentStatus.DELISTED != status)
+        {
+            auction.find(instrument);
+        }
+        instrument.status(status);
+        events.onInstrumentStatusChanged(instrument, oldStatus, auction.priceTicks(), auction.lots());
+        auction.uncross(instrument);
+        if (InstrumentStatus.DELISTED == status)
+        {
+            outcome.withAffectedOrders(bulkCancels.cancelAll(instrument.instrumentId()));
+        }
+        engine.triggerReached(instrument);
+    }
+}

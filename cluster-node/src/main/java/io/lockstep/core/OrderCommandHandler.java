@@ -1,0 +1,564 @@
+package io.lockstep.core;
+
+import io.lockstep.core.book.Order;
+import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.Side;
+import io.lockstep.core.ubs.Account;
+import io.lockstep.core.ubs.BalanceLeg;
+import io.lockstep.core.ubs.UBSCore;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/**
+ * Validates and applies the commands that place, replace, move, amend, cancel and query orders. Checks run in the order
+ * of docs/api/rejects.md, and the first failure is the reject code. An accepted order goes to the
+ * {@link MatchingEngine}.
+ */
+final class OrderCommandHandler
+{
+    private final ExchangeState state;
+    private final UBSCore ubs;
+    private final MatchingEngine engine;
+    private final ExchangeEvents events;
+    private final CommandOutcome outcome;
+    private final OrderRules rules;
+    private final OrderDraft draft = new OrderDraft();
+    private final BalanceLeg leg = new BalanceLeg();
+    private final OrderReference renamed = new OrderReference();
+    private final RequestId oldId = new RequestId();
+    private final Order order;
+    private final Order target;
+
+    OrderCommandHandler(
+        final ExchangeState state,
+        final MatchingEngine engine,
+        final ExchangeEvents events,
+        final CommandOutcome outcome)
+    {
+        this.state = state;
+        this.engine = engine;
+        this.events = events;
+        this.outcome = outcome;
+        ubs = state.ubs;
+        rules = new OrderRules(state);
+        order = state.memory.newView();
+        target = state.memory.newView();
+    }
+
+    CommandOutcome place(final PlaceOrder command)
+    {
+        RejectCode code = checkRequest(command, draft);
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, NULL_VALUE, command);
+        }
+        draft.fingerprint = OrderFingerprint.of(command, NULL_VALUE);
+        final Order known = findKnown(command, draft);
+        if (null != known && !(command.mayReuseId && isIdFree(known, command)))
+        {
+            return answerResend(known, NULL_VALUE, command);
+        }
+        code = checkOwner(command, draft);
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, NULL_VALUE, command);
+        }
+        if (!state.orders.hasRoom() || !ubs.hasRoomFor(1))
+        {
+            return reject(RejectCode.BUSY, NULL_VALUE, command);
+        }
+        draft.instrument = state.referenceData.instrument(command.instrumentId);
+        if (null == draft.instrument)
+        {
+            return reject(RejectCode.UNKNOWN_INSTRUMENT, NULL_VALUE, command);
+        }
+        code = rules.check(command, draft, null);
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, NULL_VALUE, command);
+        }
+
+        final int payAssetId = draft.instrument.payAssetId(draft.side);
+        draft.receiveHandle = ubs.openBalance(draft.accountIndex, draft.instrument.receiveAssetId(draft.side));
+        ubs.hold(draft.payHandle, draft.holdAmount, leg);
+        create(command, draft, order);
+        events.onOrderAccepted(order, ubs.accountAt(draft.accountIndex).nextAccountSeq(), payAssetId, leg);
+        execute();
+        return outcome;
+    }
+
+    /** Runs the checks that precede the look-up of the client order id. */
+    RejectCode checkRequest(final PlaceOrder command, final OrderDraft draft)
+    {
+        if (!command.clientOrderId.isValid())
+        {
+            return RejectCode.INVALID_REQUEST_ID;
+        }
+        if (null == command.side || null == command.orderType || null == command.timeInForce ||
+            null == command.selfTradePrevention)
+        {
+            return RejectCode.INVALID_ENUM_VALUE;
+        }
+        draft.accountIndex = ubs.accountIndex(command.accountId);
+        return UBSCore.NO_ACCOUNT == draft.accountIndex || state.revenue == draft.accountIndex ?
+            RejectCode.UNKNOWN_ACCOUNT : RejectCode.NONE;
+    }
+
+    /** Returns the account's order that already has this client order id, or null. */
+    Order findKnown(final PlaceOrder command, final OrderDraft draft)
+    {
+        final Order known = state.orders.find(ubs.accountAt(draft.accountIndex), command.clientOrderId);
+        return null != known && command.isIdFreedByClose && known.isClosed() ? null : known;
+    }
+
+    /** Whether a command is a resend of the one that placed a known order. Never so under Binance's id reuse rule. */
+    static boolean isRepeat(final Order known, final PlaceOrder command, final OrderDraft draft)
+    {
+        return known.fingerprint() == draft.fingerprint && !command.isIdFreedByClose;
+    }
+
+    /**
+     * Whether a known order's client order id can be reused: its owner cancelled it, and the command is newer than the
+     * order. A filled or expired order keeps its id, because the command may be a resend after a lost reply.
+     */
+    static boolean isIdFree(final Order known, final PlaceOrder command)
+    {
+        return known.closeReason().isCancelByOwner() && command.requestTimeNs > known.requestTimeNs();
+    }
+
+    /** Answers a resent command with the existing order. Rejects a different command that uses the same id. */
+    private CommandOutcome answerResend(final Order known, final long targetOrderId, final PlaceOrder command)
+    {
+        if (!isRepeat(known, command, draft))
+        {
+            return reject(RejectCode.DUPLICATE_CLIENT_ORDER_ID, targetOrderId, command);
+        }
+        return outcome.duplicate().withOrderState(known);
+    }
+
+    RejectCode checkOwner(final PlaceOrder command, final OrderDraft draft)
+    {
+        return checkOwner(command, draft, 1);
+    }
+
+    /** Checks the account of an order that is one of {@code orderCount} orders placed together. */
+    RejectCode checkOwner(final PlaceOrder command, final OrderDraft draft, final int orderCount)
+    {
+        final Account account = ubs.accountAt(draft.accountIndex);
+        // An order that is not newer than an evicted order may be a resend of it, which can no longer be detected.
+        if (command.requestTimeNs <= account.forgottenRequestTimeNs() || isAhead(command.requestTimeNs))
+        {
+            return RejectCode.STALE_REQUEST;
+        }
+        if (!account.isActive())
+        {
+            return RejectCode.ACCOUNT_NOT_ACTIVE;
+        }
+        draft.side = command.side;
+        draft.orderType = command.orderType;
+        draft.timeInForce = command.timeInForce;
+        draft.selfTradePrevention = command.selfTradePrevention;
+        return state.orderRates.isOn() ? checkRate(account, orderCount) : RejectCode.NONE;
+    }
+
+    /** Checks the order rate limits. A reject reports the exceeded limit in the outcome. */
+    private RejectCode checkRate(final Account account, final int count)
+    {
+        final RejectCode code = state.orderRates.check(account, state.nowNs, count);
+        if (RejectCode.NONE != code)
+        {
+            outcome.withAffectedOrders(state.orderRates.limit(
+                account,
+                RejectCode.TOO_MANY_ORDERS_IN_A_DAY == code ? OrderRateLimiter.DAY : OrderRateLimiter.TEN_SECONDS));
+        }
+        return code;
+    }
+
+    private boolean isAhead(final long requestTimeNs)
+    {
+        return requestTimeNs > state.nowNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS;
+    }
+
+    /** Creates the record of a validated order. */
+    void create(final PlaceOrder command, final OrderDraft draft, final Order view)
+    {
+        draft.orderId = state.nextOrderId++;
+        draft.clientOrderId.set(command.clientOrderId);
+        draft.expireTimeNs = command.expireTimeNs;
+        draft.requestTimeNs = command.requestTimeNs;
+        draft.createTimeNs = state.nowNs;
+        state.orders.create(draft, view);
+        if (state.orderRates.isOn())
+        {
+            state.orderRates.add(ubs.accountAt(draft.accountIndex), state.nowNs);
+        }
+    }
+
+    /** Matches the new order, or parks it until its stop price. Stops that its trades trigger are matched next. */
+    private void execute()
+    {
+        if (order.isWaiting())
+        {
+            engine.addWaiting(order);
+        }
+        else if (rules.isUnfillable())
+        {
+            engine.end(order, OrderStatus.EXPIRED, CloseReason.FOK_NOT_FILLABLE);
+        }
+        else
+        {
+            arrive(order, draft.instrument, draft.limitTicks);
+        }
+    }
+
+    /** Matches an order that is not in a book. During PRE_OPEN the order rests without matching. */
+    private void arrive(final Order arriving, final Instrument instrument, final long limitTicks)
+    {
+        if (InstrumentStatus.PRE_OPEN == instrument.status())
+        {
+            engine.rest(arriving);
+        }
+        else
+        {
+            engine.execute(arriving, limitTicks);
+            engine.triggerReached(instrument);
+        }
+    }
+
+    /** Cancels an order and places a new one. The new order may use the old one's hold. */
+    CommandOutcome replace(final ReplaceOrder command)
+    {
+        final PlaceOrder replacement = command.replacement;
+        final boolean hasTarget = findOpen(command.target);
+        // Without an open target the command never reaches matching, so the side is irrelevant.
+        replacement.side = hasTarget ? target.side() : Side.BUY;
+        RejectCode code = checkRequest(replacement, draft);
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, command.target.orderId, replacement);
+        }
+        draft.fingerprint = OrderFingerprint.of(replacement, OrderFingerprint.targetKey(command.target));
+        final Order known = findKnown(replacement, draft);
+        if (null != known && !(replacement.isIdFreedByClose && hasTarget && known.orderId() == target.orderId()))
+        {
+            return answerResend(known, command.target.orderId, replacement);
+        }
+        code = checkOwner(replacement, draft);
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, command.target.orderId, replacement);
+        }
+        if (!hasTarget)
+        {
+            return reject(whyNotOpen(command.target), command.target.orderId, replacement);
+        }
+        if (target.isWaiting() || engine.isLinked(target) || !isReplacement(replacement.orderType))
+        {
+            return reject(RejectCode.INVALID_COMBINATION, command.target.orderId, replacement);
+        }
+        draft.instrument = target.instrument();
+        code = rules.check(replacement, draft, target);
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, command.target.orderId, replacement);
+        }
+
+        engine.takeOut(target);
+        draft.receiveHandle = target.receiveHandle();
+        ubs.rehold(target.payHandle(), target.heldAmount(), draft.holdAmount, leg);
+        create(replacement, draft, order);
+        engine.remember(target, OrderStatus.CANCELED, CloseReason.REPLACED);
+        events.onOrderReplaced(
+            order, target, ubs.accountAt(draft.accountIndex).nextAccountSeq(), ubs.assetId(draft.payHandle), leg);
+        state.orders.discard(target);
+        execute();
+        return outcome;
+    }
+
+    private static boolean isReplacement(final OrderType orderType)
+    {
+        return OrderType.LIMIT == orderType || OrderType.LIMIT_MAKER == orderType;
+    }
+
+    /** Changes an order's price. The order keeps its id and loses its time priority. */
+    CommandOutcome move(final MoveOrder command)
+    {
+        if (!findOpen(command.target))
+        {
+            return reject(whyNotOpen(command.target), command.target);
+        }
+        if (target.isWaiting() || engine.isLinked(target))
+        {
+            return reject(RejectCode.INVALID_COMBINATION, command.target);
+        }
+        final Instrument instrument = target.instrument();
+        if (command.price == instrument.price(target.priceTicks()))
+        {
+            if (!isAhead(command.requestTimeNs))
+            {
+                target.requestTimeNs(Math.max(target.requestTimeNs(), command.requestTimeNs));
+            }
+            return outcome.duplicate().withOrderState(target);
+        }
+        final long priceTicks = command.price / instrument.tickSize();
+        final long addedAmount = Side.SELL == target.side() ? 0 : OrderRules.heldFor(
+            instrument, Side.BUY, target.leavesLots(), priceTicks) - target.heldAmount();
+        final RejectCode code = checkMove(command, instrument, priceTicks, addedAmount);
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, command.target);
+        }
+
+        engine.takeOut(target);
+        if (0 == addedAmount)
+        {
+            leg.clear();
+        }
+        else
+        {
+            ubs.rehold(target.payHandle(), target.heldAmount(), target.heldAmount() + addedAmount, leg);
+        }
+        target.onMove(priceTicks, addedAmount, command.requestTimeNs);
+        events.onOrderMoved(
+            target, target.owner().nextAccountSeq(), instrument.payAssetId(target.side()), addedAmount, leg);
+        arrive(target, instrument, priceTicks);
+        return outcome;
+    }
+
+    private RejectCode checkMove(
+        final MoveOrder command, final Instrument instrument, final long priceTicks, final long addedAmount)
+    {
+        // The latest request by the client's clock wins. A delayed older request must not undo it.
+        if (command.requestTimeNs <= target.requestTimeNs() || isAhead(command.requestTimeNs))
+        {
+            return RejectCode.STALE_REQUEST;
+        }
+        if (!target.owner().isActive())
+        {
+            return RejectCode.ACCOUNT_NOT_ACTIVE;
+        }
+        final boolean isMaker = target.isMakerOnly();
+        final InstrumentStatus status = instrument.status();
+        if (InstrumentStatus.TRADING != status &&
+            (isMaker ? InstrumentStatus.POST_ONLY : InstrumentStatus.PRE_OPEN) != status)
+        {
+            return RejectCode.INSTRUMENT_NOT_TRADING;
+        }
+        RejectCode code = OrderRules.checkLimitPrice(command.price, priceTicks, instrument);
+        if (RejectCode.NONE != code)
+        {
+            return code;
+        }
+        code = OrderRules.checkNotional(Quantities.multiply(
+            priceTicks, target.quantityLots(), instrument.quotePerTickLot()), instrument.definition());
+        if (RejectCode.NONE != code)
+        {
+            return code;
+        }
+        if (isMaker && state.books.opposite(target).isReachedBy(priceTicks))
+        {
+            return RejectCode.WOULD_TAKE_LIQUIDITY;
+        }
+        return 0 != addedAmount && ubs.available(target.payHandle()) < addedAmount ?
+            RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
+    }
+
+    /** Reduces an order, which keeps its time priority and may get a new client order id. */
+    CommandOutcome amend(final AmendOrder command)
+    {
+        if (!findOpen(command.target))
+        {
+            final RejectCode code = whyNotOpen(command.target);
+            return RejectCode.UNKNOWN_ORDER == code && isRenamed(command) ?
+                outcome.duplicate().withOrderState(target) : reject(code, command.target);
+        }
+        final boolean isNewId =
+            !command.newClientOrderId.isEmpty() && !command.newClientOrderId.isSame(target.clientOrderId());
+        RejectCode code = checkAmend(command.quantity);
+        if (RejectCode.NONE == code && isNewId)
+        {
+            code = checkNewId(command);
+        }
+        if (RejectCode.NONE != code)
+        {
+            return reject(code, command.target);
+        }
+        final long reducedLots = target.quantityLots() - command.quantity / target.instrument().lotSize();
+        if (0 == reducedLots)
+        {
+            return outcome.duplicate().withOrderState(target);
+        }
+        if (isNewId)
+        {
+            rename(command.newClientOrderId);
+        }
+        engine.amend(target, reducedLots);
+        return outcome;
+    }
+
+    /** Detects a resend of an applied rename: the command names the old id, and the order already has the new one. */
+    private boolean isRenamed(final AmendOrder command)
+    {
+        if (command.newClientOrderId.isEmpty() || NULL_VALUE != command.target.orderId)
+        {
+            return false;
+        }
+        renamed.accountId = command.target.accountId;
+        renamed.instrumentId = command.target.instrumentId;
+        renamed.orderId = NULL_VALUE;
+        renamed.clientOrderId.set(command.newClientOrderId);
+        return findOpen(renamed) && !target.isWaiting() &&
+            command.quantity == target.instrument().quantity(target.quantityLots());
+    }
+
+    private RejectCode checkNewId(final AmendOrder command)
+    {
+        if (!command.newClientOrderId.isValid())
+        {
+            return RejectCode.INVALID_REQUEST_ID;
+        }
+        final Order known = state.orders.find(target.owner(), command.newClientOrderId);
+        if (null != known && !(command.isIdFreedByClose ? known.isClosed() : known.closeReason().isCancelByOwner()))
+        {
+            return RejectCode.DUPLICATE_CLIENT_ORDER_ID;
+        }
+        return command.quantity == target.instrument().quantity(target.quantityLots()) ?
+            RejectCode.AMEND_NOT_SMALLER : RejectCode.NONE;
+    }
+
+    private void rename(final RequestId newId)
+    {
+        // The old id no longer finds the order, so a late resend of the original placement must be rejected as stale.
+        target.owner().onOrderForgotten(target.requestTimeNs());
+        oldId.set(target.clientOrderId());
+        state.orders.rename(target, newId);
+        events.onOrderRenamed(target, oldId);
+    }
+
+    private RejectCode checkAmend(final long quantity)
+    {
+        final Instrument instrument = target.instrument();
+        if (InstrumentStatus.HALT == instrument.status())
+        {
+            return RejectCode.INSTRUMENT_NOT_TRADING;
+        }
+        if (target.isWaiting() || engine.isLinked(target))
+        {
+            return RejectCode.INVALID_COMBINATION;
+        }
+        if (quantity <= 0)
+        {
+            return RejectCode.INVALID_QUANTITY;
+        }
+        final long lots = quantity / instrument.lotSize();
+        if (instrument.quantity(lots) != quantity)
+        {
+            return RejectCode.QUANTITY_NOT_ON_LOT;
+        }
+        return lots > target.quantityLots() || lots <= target.cumLots() ?
+            RejectCode.AMEND_NOT_SMALLER : RejectCode.NONE;
+    }
+
+    CommandOutcome cancel(final OrderReference command)
+    {
+        if (findOpen(command))
+        {
+            engine.cancel(target, OrderStatus.CANCELED, CloseReason.USER_REQUEST);
+            return outcome;
+        }
+        final RejectCode code = whyNotOpen(command);
+        return RejectCode.ORDER_ALREADY_CLOSED == code && OrderStatus.CANCELED == outcome.orderState().status() ?
+            outcome.duplicate() : reject(code, command);
+    }
+
+    CommandOutcome query(final OrderReference query)
+    {
+        final RejectCode code = find(query);
+        return RejectCode.NONE == code ? outcome : outcome.reject(code);
+    }
+
+    /** Adds orders with consecutive ids to the outcome, skipping evicted ones. */
+    CommandOutcome query(final long accountId, final long firstOrderId, final int count)
+    {
+        final int accountIndex = ubs.accountIndex(accountId);
+        for (int i = 0; i < count && UBSCore.NO_ACCOUNT != accountIndex; i++)
+        {
+            final Order found = state.orders.find(accountIndex, firstOrderId + i);
+            if (null != found)
+            {
+                outcome.addOrderState(found);
+            }
+        }
+        return outcome;
+    }
+
+    /** Sets {@link #target} to the open order that a command names. Returns false when there is none. */
+    private boolean findOpen(final OrderReference named)
+    {
+        final int open = NULL_VALUE != named.orderId ? state.orders.open(named.orderId) : openByClientId(named);
+        return Order.NONE != open && target.at(open).instrumentId() == named.instrumentId &&
+            target.accountId() == named.accountId;
+    }
+
+    private int openByClientId(final OrderReference named)
+    {
+        final Account account = ubs.account(named.accountId);
+        return null == account ? Order.NONE : state.orders.open(account, named.clientOrderId);
+    }
+
+    /** Explains why {@link #findOpen} found nothing. A closed order is added to the outcome. */
+    private RejectCode whyNotOpen(final OrderReference named)
+    {
+        final RejectCode code = find(named);
+        return RejectCode.NONE == code ? RejectCode.ORDER_ALREADY_CLOSED : code;
+    }
+
+    /** Adds an open or closed order to the outcome. Returns NONE, or the reason why none was found. */
+    RejectCode find(final OrderReference named)
+    {
+        final boolean isById = NULL_VALUE != named.orderId;
+        if (!isById && !named.clientOrderId.isValid())
+        {
+            return RejectCode.INVALID_REQUEST_ID;
+        }
+        final int accountIndex = ubs.accountIndex(named.accountId);
+        if (UBSCore.NO_ACCOUNT == accountIndex)
+        {
+            return RejectCode.UNKNOWN_ACCOUNT;
+        }
+        if (null == state.referenceData.instrument(named.instrumentId))
+        {
+            return RejectCode.UNKNOWN_INSTRUMENT;
+        }
+        final Order found = isById ? state.orders.find(accountIndex, named.orderId) :
+            state.orders.find(ubs.accountAt(accountIndex), named.clientOrderId);
+        if (null == found || found.instrumentId() != named.instrumentId)
+        {
+            return RejectCode.UNKNOWN_ORDER;
+        }
+        outcome.withOrderState(found);
+        return RejectCode.NONE;
+    }
+
+    private CommandOutcome reject(final RejectCode code, final long orderId, final PlaceOrder command)
+    {
+        events.onCommandRejected(
+            code, command.accountId, orderId, command.instrumentId, 0, command.clientOrderId);
+        return outcome.reject(code);
+    }
+
+    private CommandOutcome reject(final RejectCode code, final OrderReference named)
+    {
+        events.onCommandRejected(code, named.accountId, named.orderId, named.instrumentId, 0, named.clientOrderId);
+        return outcome.reject(code);
+    }
+}

@@ -1,0 +1,97 @@
+package io.lockstep.core;
+
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.ubs.Account;
+
+/**
+ * Limits an account's new orders per ten seconds and per UTC day, in fixed windows of cluster time. Counting starts
+ * when the first limit is set, so a log without limits replays unchanged.
+ */
+final class OrderRateLimiter
+{
+    static final int UNLIMITED = 0;
+    /** Sentinel: the account uses the exchange-wide limit. */
+    static final int EXCHANGE_WIDE = Account.EXCHANGE_WIDE;
+    static final int TEN_SECONDS = 0;
+    static final int DAY = 1;
+
+    private static final long[] SPAN_NS = {10_000_000_000L, 86_400_000_000_000L};
+
+    private final int[] limits = new int[SPAN_NS.length];
+    private boolean isOn;
+
+    /** Whether a limit was ever set. */
+    boolean isOn()
+    {
+        return isOn;
+    }
+
+    /** Sets the exchange-wide limits, which apply to accounts without their own. */
+    void set(final int perTenSeconds, final int perDay)
+    {
+        isOn = true;
+        limits[TEN_SECONDS] = perTenSeconds;
+        limits[DAY] = perDay;
+    }
+
+    /** Sets the limits of one account. */
+    void set(final Account account, final int perTenSeconds, final int perDay)
+    {
+        isOn = true;
+        account.orderLimit(TEN_SECONDS, perTenSeconds);
+        account.orderLimit(DAY, perDay);
+    }
+
+    int limit(final int span)
+    {
+        return limits[span];
+    }
+
+    /** Returns the account's own limit, or else the exchange-wide limit. */
+    int limit(final Account account, final int span)
+    {
+        final int own = account.orderLimit(span);
+        return EXCHANGE_WIDE == own ? limits[span] : own;
+    }
+
+    /** Returns the reject code if this many more orders would exceed a limit, else NONE. */
+    RejectCode check(final Account account, final long nowNs, final int orders)
+    {
+        return isExceeded(account, TEN_SECONDS, nowNs, orders) ? RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS :
+            isExceeded(account, DAY, nowNs, orders) ? RejectCode.TOO_MANY_ORDERS_IN_A_DAY : RejectCode.NONE;
+    }
+
+    private boolean isExceeded(final Account account, final int span, final long nowNs, final int orders)
+    {
+        final int limit = limit(account, span);
+        return UNLIMITED != limit && count(account, span, nowNs) > limit - orders;
+    }
+
+    /** Returns the number of orders that the account has placed in the current window. */
+    int count(final Account account, final int span, final long nowNs)
+    {
+        return account.orderCount(span, spanNumber(span, nowNs));
+    }
+
+    void add(final Account account, final long nowNs)
+    {
+        restore(account, nowNs, next(count(account, TEN_SECONDS, nowNs)), next(count(account, DAY, nowNs)));
+    }
+
+    /** Saturates, because 25,000 orders per second overflow an int within a day. */
+    private static int next(final int count)
+    {
+        return Integer.MAX_VALUE == count ? count : count + 1;
+    }
+
+    void restore(final Account account, final long nowNs, final int inTenSeconds, final int inDay)
+    {
+        account.orderCount(TEN_SECONDS, spanNumber(TEN_SECONDS, nowNs), inTenSeconds);
+        account.orderCount(DAY, spanNumber(DAY, nowNs), inDay);
+    }
+
+    private static int spanNumber(final int span, final long nowNs)
+    {
+        return (int)(nowNs / SPAN_NS[span]);
+    }
+}

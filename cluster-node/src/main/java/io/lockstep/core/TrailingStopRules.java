@@ -1,0 +1,102 @@
+package io.lockstep.core;
+
+import io.lockstep.core.book.Order;
+import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.Side;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/**
+ * Validates trailing stops by the rules of other stop orders. An order without a stop price is validated with an
+ * assumed one, at its trailing distance from the market price.
+ */
+final class TrailingStopRules
+{
+    private final OrderRules rules;
+
+    TrailingStopRules(final OrderRules rules)
+    {
+        this.rules = rules;
+    }
+
+    /** Validates an order that is placed now. Afterwards the draft has the assumed stop price. */
+    RejectCode check(final PlaceOrder command, final int trailingBps, final OrderDraft draft)
+    {
+        final long fromTicks = draft.instrument.anchorPriceTicks();
+        if (!isTrailing(command, trailingBps))
+        {
+            return RejectCode.INVALID_COMBINATION;
+        }
+        if (NULL_VALUE == command.stopPrice && NULL_VALUE == fromTicks)
+        {
+            return RejectCode.NO_LIQUIDITY;
+        }
+        draft.trailingBps = trailingBps;
+        final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromTicks);
+        final RejectCode broken = rules.check(command, draft, null);
+        command.stopPrice = stopPrice;
+        return broken;
+    }
+
+    /** Validates a pending order, assuming a market price of {@code fromTicks} at its activation. */
+    RejectCode checkLater(
+        final PlaceOrder command, final int trailingBps, final OrderDraft draft, final long fromTicks)
+    {
+        if (!isTrailing(command, trailingBps))
+        {
+            return RejectCode.INVALID_COMBINATION;
+        }
+        draft.trailingBps = trailingBps;
+        final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromTicks);
+        final RejectCode broken = rules.checkLater(command, draft);
+        command.stopPrice = stopPrice;
+        return broken;
+    }
+
+    private static boolean isTrailing(final PlaceOrder command, final int trailingBps)
+    {
+        return command.orderType.isConditional() && trailingBps >= ExchangeLimits.MIN_TRAILING_BPS &&
+            trailingBps <= ExchangeLimits.MAX_TRAILING_BPS;
+    }
+
+    /** Sets an assumed stop price on a command that has none. Returns the original value, for the caller to restore. */
+    private static long assumeStopPrice(
+        final PlaceOrder command, final int trailingBps, final Instrument instrument, final long fromTicks)
+    {
+        final long stopPrice = command.stopPrice;
+        if (NULL_VALUE == stopPrice)
+        {
+            command.stopPrice = instrument.price(
+                assumedStopTicks(command.orderType, command.side, trailingBps, instrument, fromTicks));
+        }
+        return stopPrice;
+    }
+
+    private static long assumedStopTicks(
+        final OrderType type,
+        final Side side,
+        final int trailingBps,
+        final Instrument instrument,
+        final long fromTicks)
+    {
+        final long distanceTicks = Quantities.shareRoundedUp(
+            fromTicks, (long)trailingBps * (Quantities.PPM / 10_000));
+        return type.isRising(side) ?
+            fromTicks + Math.min(distanceTicks, instrument.maxPriceTicks() - fromTicks) :
+            Math.max(fromTicks - distanceTicks, instrument.minPriceTicks());
+    }
+
+    /** Returns an order's stop price, or the assumed one for a trailing stop without a stop price. */
+    static long stopTicks(final Order order)
+    {
+        final long stopTicks = order.stopPriceTicks();
+        return NULL_VALUE != stopTicks || 0 == order.trailingBps() ? stopTicks :
+            assumedStopTicks(order.orderType(), order.side(), order.trailingBps(), order.instrument(),
+                order.instrument().lastTradePriceTicks());
+    }
+}

@@ -1,0 +1,187 @@
+package io.lockstep.core.book;
+
+import io.lockstep.core.types.Side;
+import io.lockstep.core.ubs.UBSCore;
+
+/**
+ * Prefetches the parts of the books that upcoming commands will read.
+ * <p>
+ * One command chases pointers, so its cache misses are serial. Misses of different commands can overlap, so each step
+ * runs for all commands before the next step. This is group prefetching: Chen et al., "Improving Hash Join Performance
+ * through Prefetching", ICDE 2004.
+ * <p>
+ * The loops are short and nearly branch-free, so that the processor overlaps many iterations. Where an order or level
+ * is missing they read record 0, which always exists.
+ * <p>
+ * Nothing here changes the books, so wrong hints are harmless. Single-threaded; allocates nothing.
+ */
+public final class BookPrefetcher
+{
+    /** Maximum number of commands announced between two calls of {@link #read}. */
+    public static final int MAX_COMMANDS = 32;
+    /** With fewer open orders the books stay in the cache, and prefetching costs more than it saves. */
+    public static final int LEAST_ORDERS = 16_384;
+
+    private final Books books;
+    private final UBSCore ubs;
+    private final OrdersById openById;
+    private final Order view;
+    private final PriceLevels levels;
+
+    /** Per command: the id of the order that it refers to. */
+    private final long[] orderIds = new long[MAX_COMMANDS];
+    /** Per command: its order. The extra last entry is always 0 and stands for a new order, which has no record yet. */
+    private final int[] orders = new int[MAX_COMMANDS + 1];
+    private int count;
+    /** Indexes of the commands that may close their order. */
+    private final int[] ending = new int[MAX_COMMANDS];
+    private int endingCount;
+    /** Indexes of the commands whose order joins a price level. The next arrays have its side, price and level. */
+    private final int[] joining = new int[MAX_COMMANDS];
+    private final int[] sides = new int[MAX_COMMANDS];
+    private final long[] priceTicks = new long[MAX_COMMANDS];
+    private final int[] joined = new int[MAX_COMMANDS];
+    private int joiningCount;
+    private final PricePage[] pages = new PricePage[2 * MAX_COMMANDS];
+    /** Keeps the JIT compiler from eliminating the prefetching reads. */
+    private long sum;
+
+    public BookPrefetcher(final Books books, final BookMemory memory, final OrdersById openById, final UBSCore ubs)
+    {
+        this.books = books;
+        this.ubs = ubs;
+        this.openById = openById;
+        view = memory.newView();
+        levels = memory.levels();
+    }
+
+    /** Announces a command that reduces or closes an open order. */
+    public void onChange(final long orderId)
+    {
+        ending[endingCount++] = count;
+        orderIds[count++] = orderId;
+    }
+
+    /** Announces a command that moves an open order to a new price. */
+    public void onMove(final long orderId, final int instrumentId, final long ticks)
+    {
+        join(count, Books.sideNumber(instrumentId, Side.BUY), ticks);
+        orderIds[count++] = orderId;
+    }
+
+    /** Announces a command that closes an open order and places a new one at the given price. */
+    public void onReplace(final long orderId, final int instrumentId, final long ticks)
+    {
+        ending[endingCount++] = count;
+        onMove(orderId, instrumentId, ticks);
+    }
+
+    /** Announces a command that places an order. */
+    public void onArrival(final int instrumentId, final Side side, final long ticks)
+    {
+        join(MAX_COMMANDS, Books.sideNumber(instrumentId, side), ticks);
+    }
+
+    private void join(final int command, final int sideNumber, final long ticks)
+    {
+        joining[joiningCount] = command;
+        sides[joiningCount] = sideNumber;
+        priceTicks[joiningCount] = ticks;
+        joiningCount++;
+    }
+
+    /** Prefetches for all announced commands. Each loop reads addresses that an earlier loop found. */
+    public void read()
+    {
+        for (int i = 0; i < count; i++)
+        {
+            orders[i] = openById.peek(orderIds[i]);
+        }
+        sum += readOrders();
+        findPages();
+        sum += readNeighbours() + readOwnersLists() + readPages() + readJoinedLevels();
+        count = 0;
+        endingCount = 0;
+        joiningCount = 0;
+    }
+
+    private long readOrders()
+    {
+        long read = 0;
+        for (int i = 0; i < count; i++)
+        {
+            view.at(orders[i]);
+            read += view.orderId() + view.cumLots();
+        }
+        return read;
+    }
+
+    /** Finds the price pages that orders join, then those that they leave. */
+    private void findPages()
+    {
+        for (int i = 0; i < joiningCount; i++)
+        {
+            // An open order's record supplies the sell bit. For a new order, record 0 leaves the side unchanged.
+            final BookSide side = books.side(sides[i] | view.at(orders[joining[i]]).sideNumber() & 1);
+            pages[i] = side.peekPage(priceTicks[i]);
+            joined[i] = side.slotOf(priceTicks[i]);
+        }
+        for (int i = 0; i < count; i++)
+        {
+            view.at(orders[i]);
+            pages[joiningCount + i] =
+                Order.NONE == orders[i] ? null : books.side(view.sideNumber()).peekPage(view.priceTicks());
+        }
+    }
+
+    private long readNeighbours()
+    {
+        long read = 0;
+        for (int i = 0; i < count; i++)
+        {
+            view.at(orders[i]);
+            read += levels.first(view.next()) + levels.first(view.previous()) + levels.first(view.level()) +
+                view.owner().accountSeq() + ubs.available(view.payHandle());
+        }
+        return read;
+    }
+
+    private long readOwnersLists()
+    {
+        long read = 0;
+        for (int i = 0; i < endingCount; i++)
+        {
+            final int next = view.at(orders[ending[i]]).nextOfAccount();
+            read += view.at(view.previousOfAccount()).cumLots() + view.at(next).cumLots();
+        }
+        return read;
+    }
+
+    private long readPages()
+    {
+        for (int i = 0; i < joiningCount; i++)
+        {
+            joined[i] = null == pages[i] ? 0 : joined[i] + pages[i].levels;
+        }
+        long read = 0;
+        for (int i = joiningCount; i < joiningCount + count; i++)
+        {
+            read += null == pages[i] ? 0 : pages[i].key;
+        }
+        return read;
+    }
+
+    private long readJoinedLevels()
+    {
+        for (int i = 0; i < joiningCount; i++)
+        {
+            joined[i] = levels.last(joined[i]);
+        }
+        long read = 0;
+        for (int i = 0; i < joiningCount; i++)
+        {
+            read += levels.last(joined[i]);
+        }
+        return read;
+    }
+}

@@ -1,0 +1,251 @@
+package io.lockstep.core.book;
+
+import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.PriceListener;
+import io.lockstep.core.types.Side;
+
+/**
+ * The orders of one instrument that wait outside the order book: untriggered stops, sorted by stop price and age;
+ * trailing stops; and pending orders that are due for activation.
+ * <p>
+ * The instrument caches the nearest stop prices, so a trade can check them without reading this class.
+ */
+public final class StopOrderBook implements PriceListener
+{
+    private final BookSide rising;
+    private final BookSide falling;
+    private final Instrument instrument;
+    private final BookMemory memory;
+    /** Null until the instrument's first trailing stop starts trailing. */
+    private TrailingStops trailingBuys;
+    private TrailingStops trailingSells;
+    /** Queue of the lists whose working order has filled, each represented by its first pending order. */
+    private int firstDue = Order.NONE;
+    private int lastDue = Order.NONE;
+    private final Order neighbour;
+
+    public StopOrderBook(final Instrument instrument, final BookMemory memory)
+    {
+        this.instrument = instrument;
+        this.memory = memory;
+        neighbour = memory.newView();
+        rising = new BookSide(Side.SELL, memory);
+        falling = new BookSide(Side.BUY, memory);
+    }
+
+    /** Adds a stop order behind all others with the same stop price. */
+    public void add(final Order order)
+    {
+        side(order).add(order, order.stopPriceTicks());
+        updateNearestStops();
+    }
+
+    public void remove(final Order order)
+    {
+        if (order.isPending())
+        {
+            removePending(order);
+        }
+        else if (isFollowing(order))
+        {
+            trailing(order.side()).remove(order);
+        }
+        else
+        {
+            side(order).remove(order, order.stopPriceTicks());
+        }
+        updateNearestStops();
+    }
+
+    private void removePending(final Order order)
+    {
+        if (order.ref() == firstDue)
+        {
+            firstDue = order.next();
+        }
+        else if (Order.NONE != order.previous())
+        {
+            neighbour.at(order.previous()).next(order.next());
+        }
+        else
+        {
+            return;
+        }
+        if (order.ref() == lastDue)
+        {
+            lastDue = order.previous();
+        }
+        else
+        {
+            neighbour.at(order.next()).link(order.previous(), neighbour.next());
+        }
+    }
+
+    /** Queues a list for activation, given its first pending order. */
+    public void due(final Order order)
+    {
+        if (Order.NONE == firstDue)
+        {
+            firstDue = order.ref();
+        }
+        else
+        {
+            neighbour.at(lastDue).next(order.ref());
+        }
+        order.link(lastDue, Order.NONE);
+        lastDue = order.ref();
+        updateNearestStops();
+    }
+
+    /** Returns the pending order to activate next, or 0. {@link Order#next} leads to the rest of the queue. */
+    public int firstDue()
+    {
+        return firstDue;
+    }
+
+    /** Starts trailing from the last trade price, for an order that is not in this book. */
+    public void follow(final Order order)
+    {
+        openTrailing();
+        trailing(order.side()).add(order, instrument.lastTradePriceTicks());
+        updateNearestStops();
+    }
+
+    /**
+     * Restores an active trailing stop from a snapshot. The orders of a side must arrive oldest first.
+     *
+     * @param bestTicks best price since the order started trailing, or NULL_VALUE.
+     */
+    public void restoreTrailing(final Order order, final long bestTicks)
+    {
+        openTrailing();
+        trailing(order.side()).restore(order, bestTicks);
+        updateNearestStops();
+    }
+
+    /** Whether an order in this book has started trailing. */
+    public boolean isFollowing(final Order order)
+    {
+        return null != trailingBuys && trailing(order.side()).has(order);
+    }
+
+    private void openTrailing()
+    {
+        if (null == trailingBuys)
+        {
+            trailingBuys = new TrailingStops(false, memory);
+            trailingSells = new TrailingStops(true, memory);
+            instrument.priceListener(this);
+        }
+    }
+
+    private TrailingStops trailing(final Side side)
+    {
+        return Side.BUY == side ? trailingBuys : trailingSells;
+    }
+
+    @Override
+    public void onPrice(final long priceTicks)
+    {
+        trailingBuys.onPrice(priceTicks);
+        trailingSells.onPrice(priceTicks);
+        updateNearestStops();
+    }
+
+    /** Returns the oldest active trailing stop of a side, or 0. */
+    public int firstTrailing(final Side side)
+    {
+        return null == trailingBuys ? Order.NONE : trailing(side).oldest();
+    }
+
+    /** Returns the next younger active trailing stop of the same side, or 0. */
+    public int nextTrailing(final Order order)
+    {
+        return trailing(order.side()).younger(order);
+    }
+
+    /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
+    public long bestTicks(final Order order)
+    {
+        return trailing(order.side()).bestTicks(order);
+    }
+
+    private BookSide side(final Order order)
+    {
+        return order.isRising() ? rising : falling;
+    }
+
+    private void updateNearestStops()
+    {
+        if (Order.NONE != firstDue)
+        {
+            // A rising stop price of 0 is always reached, which makes the engine activate the due orders.
+            instrument.nearestStops(0, Long.MAX_VALUE);
+            return;
+        }
+        final long risingTicks = rising.isEmpty() ? Long.MAX_VALUE : rising.bestTicks();
+        final long fallingTicks = falling.isEmpty() ? 0 : falling.bestTicks();
+        if (null == trailingBuys)
+        {
+            instrument.nearestStops(risingTicks, fallingTicks);
+        }
+        else
+        {
+            instrument.nearestStops(
+                Math.min(risingTicks, trailingBuys.nearestTicks()),
+                Math.max(fallingTicks, trailingSells.nearestTicks()));
+        }
+    }
+
+    /**
+     * Returns the order to trigger or activate next. Call it while {@link Instrument#isStopReached()} is true. It may
+     * still return 0, because the cached price of the nearest trailing stop is only a bound.
+     */
+    public int firstReached()
+    {
+        if (Order.NONE != firstDue)
+        {
+            return firstDue;
+        }
+        final long lastTicks = instrument.lastTradePriceTicks();
+        if (!rising.isEmpty() && rising.bestTicks() <= lastTicks)
+        {
+            return rising.firstOrder();
+        }
+        if (!falling.isEmpty() && falling.bestTicks() >= lastTicks)
+        {
+            return falling.firstOrder();
+        }
+        final int bought = trailingBuys.firstReached(lastTicks);
+        final int reached = Order.NONE == bought ? trailingSells.firstReached(lastTicks) : bought;
+        updateNearestStops();
+        return reached;
+    }
+
+    /**
+     * Returns the first order in this sequence, or 0: stops that trigger on a rise, lowest price first; stops that
+     * trigger on a fall, highest price first; trailing buys, then trailing sells, oldest first; due pending orders.
+     */
+    public int first()
+    {
+        if (!rising.isEmpty() || !falling.isEmpty())
+        {
+            return rising.isEmpty() ? falling.firstOrder() : rising.firstOrder();
+        }
+        final int bought = firstTrailing(Side.BUY);
+        final int follower = Order.NONE == bought ? firstTrailing(Side.SELL) : bought;
+        return Order.NONE == follower ? firstDue : follower;
+    }
+
+    /** Returns the stops that trigger on a rising price. */
+    public BookSide rising()
+    {
+        return rising;
+    }
+
+    /** Returns the stops that trigger on a falling price. */
+    public BookSide falling()
+    {
+        return falling;
+    }
+}

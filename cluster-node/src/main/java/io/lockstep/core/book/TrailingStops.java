@@ -1,0 +1,319 @@
+package io.lockstep.core.book;
+
+import io.lockstep.core.memory.Memory;
+import io.lockstep.core.types.Quantities;
+
+import java.util.Arrays;
+
+/**
+ * The active trailing stops of one instrument and side. A sell stop tracks the highest price since it started trailing,
+ * and a buy stop the lowest. Each triggers when the price retraces from that best price by the order's trailing
+ * distance.
+ * <p>
+ * The cost of a trade does not grow with the number of orders. Orders are numbered as they start, so a newer order
+ * never has a better best price than an older one, and each best price is stored once for all orders that share it.
+ * Orders with the same distance queue by age, so only the head of each queue can trigger next.
+ */
+final class TrailingStops
+{
+    private static final int NO_ORDER = Order.NONE;
+    /** Fields in an order's extension record: its sequence number (0 when not trailing), and its neighbours by age. */
+    private static final int NUMBER = OrderExtension.TRAILING_STATE;
+    private static final int OLDER = NUMBER + 8;
+    private static final int YOUNGER = NUMBER + 12;
+
+    private final boolean isSell;
+    private final Memory records;
+    private final Order order;
+    private final Order neighbour;
+    /** Trailing distances in basis points, ascending. The next arrays have the head and tail of each one's queue. */
+    private int[] distances = new int[4];
+    private int[] firsts = new int[4];
+    private int[] lasts = new int[4];
+    private int queueCount;
+    /** Best prices, the oldest order's first. Each applies to the orders numbered up to its entry in upToNumber. */
+    private long[] bestTicks = new long[8];
+    private long[] upToNumber = new long[8];
+    private int bestCount;
+    private int oldest;
+    private int newest;
+    private long lastNumber;
+    /** A conservative bound: no order triggers before the price reaches this value. */
+    private long nearestTicks;
+
+    TrailingStops(final boolean isSell, final BookMemory memory)
+    {
+        this.isSell = isSell;
+        records = memory.records();
+        order = memory.newView();
+        neighbour = memory.newView();
+        forgetAll();
+    }
+
+    private void forgetAll()
+    {
+        bestCount = 0;
+        lastNumber = 0;
+        nearestTicks = isSell ? 0 : Long.MAX_VALUE;
+    }
+
+    /** Returns the trigger price of an order, given the best price since it started trailing. */
+    static long triggerTicks(final boolean isSell, final long bestTicks, final int distanceBps)
+    {
+        final long ppm = (long)distanceBps * (Quantities.PPM / 10_000);
+        // Rounded up, so that the price must retrace the whole distance.
+        final long distanceTicks = Quantities.shareRoundedUp(bestTicks, ppm);
+        return isSell ? bestTicks - distanceTicks :
+            distanceTicks > Long.MAX_VALUE - bestTicks ? Long.MAX_VALUE : bestTicks + distanceTicks;
+    }
+
+    private static long extension(final Order stop)
+    {
+        return BookMemory.offset(stop.extension());
+    }
+
+    boolean has(final Order waiting)
+    {
+        return NO_ORDER != waiting.extension() && 0 != records.getLong(extension(waiting) + NUMBER);
+    }
+
+    /** Returns the order that started trailing next after this one, or 0. */
+    int younger(final Order stop)
+    {
+        return records.getInt(extension(stop) + YOUNGER);
+    }
+
+    long nearestTicks()
+    {
+        return nearestTicks;
+    }
+
+    int oldest()
+    {
+        return oldest;
+    }
+
+    /**
+     * Starts trailing for an order. {@code lastTicks} is the last trade price, or NULL_VALUE before the first trade.
+     */
+    void add(final Order added, final long lastTicks)
+    {
+        records.putLong(extension(added) + NUMBER, ++lastNumber);
+        linkByAge(added);
+        linkByDistance(added);
+        if (Quantities.NULL_VALUE != lastTicks)
+        {
+            keepBest(lastTicks);
+            comesNearer(triggerTicks(isSell, lastTicks, added.trailingBps()));
+        }
+    }
+
+    private void comesNearer(final long ticks)
+    {
+        nearestTicks = isSell ? Math.max(nearestTicks, ticks) : Math.min(nearestTicks, ticks);
+    }
+
+    private void linkByAge(final Order added)
+    {
+        records.putInt(extension(added) + OLDER, newest);
+        records.putInt(extension(added) + YOUNGER, NO_ORDER);
+        if (NO_ORDER == newest)
+        {
+            oldest = added.ref();
+        }
+        else
+        {
+            records.putInt(extension(neighbour.at(newest)) + YOUNGER, added.ref());
+        }
+        newest = added.ref();
+    }
+
+    private void linkByDistance(final Order added)
+    {
+        final int distance = added.trailingBps();
+        int queue = Arrays.binarySearch(distances, 0, queueCount, distance);
+        if (queue < 0)
+        {
+            queue = -queue - 1;
+            openQueue(queue, distance);
+            firsts[queue] = added.ref();
+            added.link(NO_ORDER, NO_ORDER);
+        }
+        else
+        {
+            neighbour.at(lasts[queue]).next(added.ref());
+            added.link(lasts[queue], NO_ORDER);
+        }
+        lasts[queue] = added.ref();
+    }
+
+    private void openQueue(final int queue, final int distance)
+    {
+        if (queueCount == distances.length)
+        {
+            distances = Arrays.copyOf(distances, 2 * queueCount);
+            firsts = Arrays.copyOf(firsts, 2 * queueCount);
+            lasts = Arrays.copyOf(lasts, 2 * queueCount);
+        }
+        shiftQueues(queue, queue + 1, queueCount - queue);
+        queueCount++;
+        distances[queue] = distance;
+    }
+
+    private void shiftQueues(final int from, final int to, final int count)
+    {
+        System.arraycopy(distances, from, distances, to, count);
+        System.arraycopy(firsts, from, firsts, to, count);
+        System.arraycopy(lasts, from, lasts, to, count);
+    }
+
+    void remove(final Order removed)
+    {
+        final int queue = Arrays.binarySearch(distances, 0, queueCount, removed.trailingBps());
+        final int previous = removed.previous();
+        final int next = removed.next();
+        if (NO_ORDER == previous)
+        {
+            firsts[queue] = next;
+        }
+        else
+        {
+            neighbour.at(previous).next(next);
+        }
+        if (NO_ORDER == next)
+        {
+            lasts[queue] = previous;
+        }
+        else
+        {
+            neighbour.at(next).link(previous, neighbour.next());
+        }
+        if (NO_ORDER == firsts[queue])
+        {
+            queueCount--;
+            shiftQueues(queue + 1, queue, queueCount - queue);
+        }
+        unlinkByAge(removed);
+        records.putLong(extension(removed) + NUMBER, 0);
+        if (NO_ORDER == oldest)
+        {
+            forgetAll();
+        }
+    }
+
+    private void unlinkByAge(final Order removed)
+    {
+        final int older = records.getInt(extension(removed) + OLDER);
+        final int younger = younger(removed);
+        if (NO_ORDER == older)
+        {
+            oldest = younger;
+        }
+        else
+        {
+            records.putInt(extension(neighbour.at(older)) + YOUNGER, younger);
+        }
+        if (NO_ORDER == younger)
+        {
+            newest = older;
+        }
+        else
+        {
+            records.putInt(extension(neighbour.at(younger)) + OLDER, older);
+        }
+    }
+
+    /** Updates the best prices with the price of a trade. */
+    void onPrice(final long ticks)
+    {
+        if (NO_ORDER == oldest)
+        {
+            return;
+        }
+        final boolean isNewBest = 0 == bestCount || isBetter(ticks, bestTicks[bestCount - 1]);
+        keepBest(ticks);
+        if (isNewBest)
+        {
+            nearestTicks = triggerTicks(isSell, bestTicks[0], distances[0]);
+        }
+    }
+
+    /** Replaces all stored best prices that are no better than this price. */
+    private void keepBest(final long ticks)
+    {
+        while (bestCount > 0 && !isBetter(bestTicks[bestCount - 1], ticks))
+        {
+            bestCount--;
+        }
+        if (0 == bestCount || upToNumber[bestCount - 1] < lastNumber)
+        {
+            addBest(ticks);
+        }
+    }
+
+    private boolean isBetter(final long ticks, final long other)
+    {
+        return isSell ? ticks > other : ticks < other;
+    }
+
+    private void addBest(final long ticks)
+    {
+        if (bestCount == bestTicks.length)
+        {
+            bestTicks = Arrays.copyOf(bestTicks, 2 * bestCount);
+            upToNumber = Arrays.copyOf(upToNumber, 2 * bestCount);
+        }
+        bestTicks[bestCount] = ticks;
+        upToNumber[bestCount++] = lastNumber;
+    }
+
+    /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
+    long bestTicks(final Order stop)
+    {
+        if (0 == bestCount)
+        {
+            return Quantities.NULL_VALUE;
+        }
+        final int found = Arrays.binarySearch(upToNumber, 0, bestCount, records.getLong(extension(stop) + NUMBER));
+        return bestTicks[found < 0 ? -found - 1 : found];
+    }
+
+    /**
+     * Returns the order to trigger at this price: the oldest among those with the smallest distance. If there is none,
+     * returns 0 and makes {@link #nearestTicks} exact.
+     */
+    int firstReached(final long ticks)
+    {
+        long nearest = isSell ? 0 : Long.MAX_VALUE;
+        for (int queue = 0; queue < queueCount; queue++)
+        {
+            final long trigger = triggerTicks(isSell, bestTicks(order.at(firsts[queue])), distances[queue]);
+            if (isSell ? ticks <= trigger : ticks >= trigger)
+            {
+                return firsts[queue];
+            }
+            nearest = isSell ? Math.max(nearest, trigger) : Math.min(nearest, trigger);
+        }
+        nearestTicks = nearest;
+        return NO_ORDER;
+    }
+
+    /** Adds an order from a snapshot. Orders must arrive oldest first. */
+    void restore(final Order restored, final long best)
+    {
+        add(restored, Quantities.NULL_VALUE);
+        if (Quantities.NULL_VALUE == best)
+        {
+            return;
+        }
+        if (bestCount > 0 && bestTicks[bestCount - 1] == best)
+        {
+            upToNumber[bestCount - 1] = lastNumber;
+        }
+        else
+        {
+            addBest(best);
+        }
+        comesNearer(triggerTicks(isSell, best, restored.trailingBps()));
+    }
+}

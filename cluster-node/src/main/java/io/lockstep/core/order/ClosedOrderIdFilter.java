@@ -1,0 +1,155 @@
+package io.lockstep.core.order;
+
+import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.MemoryRecord;
+
+/**
+ * A Bloom filter over the client order ids in the window of closed orders, together with the heads of their hash
+ * chains. Nearly every new order queries it, and nearly always misses.
+ * <p>
+ * Each group is one 64-byte cache line: four Bloom filter words and the heads of eight chains.
+ * <p>
+ * A Bloom filter cannot delete an id, so four filters rotate. New ids go to the newest. When that holds a third of the
+ * window, the oldest filter is cleared and becomes the newest; the other three still cover the window.
+ */
+final class ClosedOrderIdFilter
+{
+    private static final int FILTERS = 4;
+    private static final int CHAINS = 8;
+    private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
+
+    private final Group group;
+    private final int groupMask;
+    private final int idsPerFilter;
+    private int newestFilter;
+    private int leftInFilter;
+
+    /**
+     * @param window number of latest ids that the filter must cover.
+     * @param capacity size of the ring of closed orders, a power of two.
+     */
+    ClosedOrderIdFilter(final int window, final int capacity)
+    {
+        final int groupCount = Math.max(1, capacity / (2 * CHAINS));
+        group = new Group(new Memory((long)groupCount * Group.LENGTH).clear());
+        groupMask = groupCount - 1;
+        idsPerFilter = window / (FILTERS - 1) + 1;
+        leftInFilter = idsPerFilter;
+    }
+
+    /** The group, the chain and the filter bits are all taken from this product. */
+    private static long spread(final int idHash)
+    {
+        return idHash * SPREAD;
+    }
+
+    private static long bitsOf(final long spread)
+    {
+        return 1L << spread | 1L << (spread >>> 6) | 1L << (spread >>> 12) | 1L << (spread >>> 18) |
+            1L << (spread >>> 24) | 1L << (spread >>> 58);
+    }
+
+    private Group group(final long spread)
+    {
+        return group.at((int)(spread >>> 32) & groupMask);
+    }
+
+    private static int chain(final long spread)
+    {
+        return (int)(spread >>> 46) & CHAINS - 1;
+    }
+
+    /** Adds a closed order at a ring position, counted from 1. Returns the previous head of its chain, or 0. */
+    int add(final int idHash, final int position)
+    {
+        if (0 == leftInFilter)
+        {
+            beginFilter();
+        }
+        leftInFilter--;
+        final long spread = spread(idHash);
+        group(spread).addToFilter(newestFilter, bitsOf(spread));
+        return group.latest(chain(spread), position);
+    }
+
+    private void beginFilter()
+    {
+        leftInFilter = idsPerFilter;
+        newestFilter = newestFilter + 1 & FILTERS - 1;
+        for (int number = 0; number <= groupMask; number++)
+        {
+            group.at(number).clearFilter(newestFilter);
+        }
+    }
+
+    /** False means that the id is not in the window. True means that it probably is. */
+    boolean mightContain(final int idHash)
+    {
+        final long spread = spread(idHash);
+        return group(spread).isInFilters(bitsOf(spread));
+    }
+
+    /** Returns the head of the id's hash chain, or 0 when the id is not in the window. */
+    int latest(final int idHash)
+    {
+        return mightContain(idHash) ? group.latest(chain(spread(idHash))) : 0;
+    }
+
+    /** Prefetches the cache line that {@link #mightContain} will read. */
+    long peek(final int idHash)
+    {
+        return group(spread(idHash)).firstFilter();
+    }
+
+    /** One cache line: four 64-bit Bloom filters, then the head of each hash chain. */
+    private static final class Group extends MemoryRecord
+    {
+        private static final int LENGTH = 64;
+        private static final int FIRST_CHAIN = FILTERS * Long.BYTES;
+
+        Group(final Memory memory)
+        {
+            super(memory, LENGTH);
+        }
+
+        Group at(final int number)
+        {
+            moveTo((long)number * LENGTH);
+            return this;
+        }
+
+        void addToFilter(final int filter, final long bits)
+        {
+            putLong(filter * Long.BYTES, getLong(filter * Long.BYTES) | bits);
+        }
+
+        void clearFilter(final int filter)
+        {
+            putLong(filter * Long.BYTES, 0);
+        }
+
+        boolean isInFilters(final long bits)
+        {
+            return (firstFilter() & bits) == bits || (getLong(8) & bits) == bits ||
+                (getLong(16) & bits) == bits || (getLong(24) & bits) == bits;
+        }
+
+        long firstFilter()
+        {
+            return getLong(0);
+        }
+
+        int latest(final int chain)
+        {
+            return getInt(FIRST_CHAIN + chain * Integer.BYTES);
+        }
+
+        /** Sets the head of a chain and returns the previous head. */
+        int latest(final int chain, final int position)
+        {
+            final int before = latest(chain);
+            putInt(FIRST_CHAIN + chain * Integer.BYTES, position);
+            return before;
+        }
+    }
+}

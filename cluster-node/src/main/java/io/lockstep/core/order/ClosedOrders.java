@@ -1,0 +1,279 @@
+package io.lockstep.core.order;
+
+import io.lockstep.core.book.BookMemory;
+import io.lockstep.core.book.ClosedOrderRing;
+import io.lockstep.core.book.Order;
+import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.core.ubs.Account;
+import io.lockstep.core.ubs.UBSCore;
+
+/**
+ * Retains recently closed orders, so that a resent command is deduplicated and gets its original answer.
+ * <p>
+ * A window, shared by all accounts, holds the latest closed orders. Each account also keeps its last few orders after
+ * they leave the window. The package documentation has a diagram.
+ */
+public final class ClosedOrders
+{
+    private static final int WINDOW = ExchangeLimits.MAX_CLOSED_ORDERS;
+    private static final int CAPACITY = Integer.highestOneBit(2 * WINDOW - 1);
+    private static final int MASK = CAPACITY - 1;
+    private static final int NONE = 0;
+    /** Orders are indexed in batches of this size, so that their cache misses overlap. A power of two. */
+    private static final int BATCH = Math.min(32, CAPACITY);
+
+    private final UBSCore ubs;
+    private final BookMemory memory;
+    private final ClosedOrderRing ring;
+    /** Head of each order id hash chain, as a ring position. Positions count from 1, and 0 ends a chain. */
+    private final int[] latestById = new int[CAPACITY];
+    private final ClosedOrderIdFilter idFilter = new ClosedOrderIdFilter(WINDOW, CAPACITY);
+    private final int[] unlistedIdHashes = new int[BATCH];
+    private final int[] unlistedBuckets = new int[BATCH];
+    private final Order kept;
+    private final Order lastKept;
+    private int next;
+    private int size;
+    private int unlistedCount;
+    /** Keeps the JIT compiler from eliminating the prefetching reads. */
+    private long sum;
+
+    ClosedOrders(final UBSCore ubs, final ReferenceData referenceData, final BookMemory memory)
+    {
+        this.ubs = ubs;
+        this.memory = memory;
+        ring = new ClosedOrderRing(CAPACITY, ubs, referenceData);
+        kept = memory.newView();
+        lastKept = memory.newView();
+    }
+
+    void add(final Order order, final int idHash, final OrderStatus status, final CloseReason reason)
+    {
+        if (WINDOW == size)
+        {
+            leaveWindow();
+        }
+        ring.put(next, order).onClosed(status, reason);
+        next = next + 1 & MASK;
+        size++;
+        unlistedIdHashes[unlistedCount] = idHash;
+        unlistedBuckets[unlistedCount++] = (int)order.orderId() & MASK;
+        count(order.owner());
+        if (0 == next % BATCH)
+        {
+            prefetch();
+            listLatest();
+        }
+    }
+
+    /** Prefetches the index entries that {@link #listLatest} changes, and the ring entries of the next batch. */
+    private void prefetch()
+    {
+        long read = 0;
+        for (int i = 0; i < BATCH; i++)
+        {
+            final Order oldest = ring.at(next + i);
+            read += oldest.orderId() + oldest.cumLots();
+        }
+        for (int i = 0; i < unlistedCount; i++)
+        {
+            read += idFilter.peek(unlistedIdHashes[i]) + latestById[unlistedBuckets[i]];
+        }
+        sum += read;
+    }
+
+    /** Adds the current batch of orders to the hash chains and the Bloom filter. */
+    private void listLatest()
+    {
+        for (int i = 0; i < unlistedCount; i++)
+        {
+            final int index = next - unlistedCount + i & MASK;
+            final int position = index + 1;
+            final Order latest = ring.at(index);
+            final int bucket = unlistedBuckets[i];
+            latest.nextById(latestById[bucket]);
+            latestById[bucket] = position;
+            latest.nextOfAccount(idFilter.add(unlistedIdHashes[i], position));
+        }
+        unlistedCount = 0;
+    }
+
+    private void count(final Account account)
+    {
+        account.addRecentOrders(1);
+        // An account above the minimum has no kept orders. Testing that first avoids its record's second cache line.
+        if (account.recentOrderCount() <= ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT &&
+            account.keptOrderCount() > 0 &&
+            account.recentOrderCount() + account.keptOrderCount() > ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT)
+        {
+            forgetOldestKept(account);
+        }
+    }
+
+    private void forgetOldestKept(final Account account)
+    {
+        kept.at(account.firstKeptOrder());
+        account.onOrderForgotten(kept.requestTimeNs());
+        account.keptOrders(1 == account.keptOrderCount() ? Order.NONE : kept.next(), account.keptOrderCount() - 1);
+        memory.discard(kept);
+    }
+
+    private void leaveWindow()
+    {
+        final Order oldest = ring.at(next - size & MASK);
+        final Account account = oldest.owner();
+        if (account.recentOrderCount() > ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT)
+        {
+            account.onOrderForgotten(oldest.requestTimeNs());
+        }
+        else
+        {
+            keep(oldest, account);
+        }
+        account.addRecentOrders(-1);
+        size--;
+    }
+
+    /** Copies an order that leaves the window to its account's list of kept orders. */
+    private void keep(final Order oldest, final Account account)
+    {
+        final int keptCount = account.keptOrderCount();
+        final int ref = memory.copy(oldest, kept).ref();
+        if (0 == keptCount)
+        {
+            account.keptOrders(ref, 1);
+        }
+        else
+        {
+            lastKept.at(account.firstKeptOrder());
+            for (int i = 1; i < keptCount; i++)
+            {
+                lastKept.at(lastKept.next());
+            }
+            lastKept.next(ref);
+            account.keptOrders(account.firstKeptOrder(), keptCount + 1);
+        }
+    }
+
+    /** Prefetches the cache line where the search for a client order id starts. */
+    long peekId(final int idHash)
+    {
+        return idFilter.peek(idHash);
+    }
+
+    /** Returns the account's closed order with this client order id, or null. Valid until the next call. */
+    Order find(final int accountIndex, final RequestId id, final int idHash)
+    {
+        listLatest();
+        int position = inWindow(idFilter.latest(idHash), -1);
+        while (NONE != position)
+        {
+            final Order order = ring.at(position - 1);
+            if (order.isOf(accountIndex, id))
+            {
+                return order;
+            }
+            position = inWindow(order.nextOfAccount(), age(position));
+        }
+        return findKept(accountIndex, id);
+    }
+
+    /** Returns the account's latest kept order with this client order id, or null. Does not search the window. */
+    private Order findKept(final int accountIndex, final RequestId id)
+    {
+        final Account account = ubs.accountAt(accountIndex);
+        int found = Order.NONE;
+        kept.at(account.firstKeptOrder());
+        for (int left = account.keptOrderCount(); left > 0; left--)
+        {
+            if (kept.isOf(accountIndex, id))
+            {
+                found = kept.ref();
+            }
+            kept.at(kept.next());
+        }
+        return Order.NONE == found ? null : kept.at(found);
+    }
+
+    /** Returns the account's closed order with this order id, or null. Valid until the next call. */
+    Order find(final int accountIndex, final long orderId)
+    {
+        listLatest();
+        int position = inWindow(latestById[(int)orderId & MASK], -1);
+        while (NONE != position)
+        {
+            final Order order = ring.at(position - 1);
+            if (order.orderId() == orderId)
+            {
+                return order.accountIndex() == accountIndex ? order : null;
+            }
+            position = inWindow(order.nextById(), age(position));
+        }
+        final Account account = ubs.accountAt(accountIndex);
+        kept.at(account.firstKeptOrder());
+        for (int left = account.keptOrderCount(); left > 0; left--)
+        {
+            if (kept.orderId() == orderId)
+            {
+                return kept;
+            }
+            kept.at(kept.next());
+        }
+        return null;
+    }
+
+    /** Returns the number of orders that closed after the one at a ring position. */
+    private int age(final int position)
+    {
+        return next - position & MASK;
+    }
+
+    /**
+     * Validates a hash chain link and returns it, or NONE. Evicted orders are never unlinked, so a chain ends at a link
+     * to a younger order: the ring has overwritten that position.
+     */
+    private int inWindow(final int position, final int ageBefore)
+    {
+        return NONE != position && age(position) > ageBefore && age(position) < size ? position : NONE;
+    }
+
+    /**
+     * Returns an order that the account keeps beyond the window, valid until the next call.
+     *
+     * @param number 0 for the oldest; below {@link Account#keptOrderCount}.
+     */
+    public Order keptOrder(final int accountIndex, final int number)
+    {
+        kept.at(ubs.accountAt(accountIndex).firstKeptOrder());
+        for (int i = 0; i < number; i++)
+        {
+            kept.at(kept.next());
+        }
+        return kept;
+    }
+
+    public int windowCount()
+    {
+        return size;
+    }
+
+    /**
+     * Returns an order in the window, valid until the next call.
+     *
+     * @param number 0 for the oldest; below {@link #windowCount}.
+     */
+    public Order windowOrder(final int number)
+    {
+        return ring.at(next - size + number & MASK);
+    }
+
+    /** Returns the maximum bytes used by the orders in the window. */
+    public long recordBytes()
+    {
+        return size * ClosedOrderRing.RECORD_BYTES;
+    }
+}

@@ -1,0 +1,406 @@
+package io.lockstep.core.reference;
+
+import io.lockstep.core.AmendOrder;
+import io.lockstep.core.MassCancel;
+import io.lockstep.core.MoveOrder;
+import io.lockstep.core.OrderReference;
+import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.Side;
+import io.lockstep.core.types.TimeInForce;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/**
+ * The reference model's order commands: each is a list of checks in the order of docs/api/rejects.md, then its effect.
+ */
+final class ModelOrderHandler
+{
+    private final Limits limits;
+    private final ModelCatalog catalog;
+    private final ModelLedger ledger;
+    private final ModelOrders orders;
+    private final ModelRates rates;
+    private final OrderChecks checks;
+    private final Settlement settlement;
+    private final IncomingOrders incoming;
+
+    ModelOrderHandler(
+        final Limits limits,
+        final ModelCatalog catalog,
+        final ModelLedger ledger,
+        final ModelOrders orders,
+        final ModelRates rates,
+        final Settlement settlement,
+        final IncomingOrders incoming)
+    {
+        this.limits = limits;
+        this.catalog = catalog;
+        this.ledger = ledger;
+        this.orders = orders;
+        this.rates = rates;
+        this.checks = new OrderChecks(ledger, orders);
+        this.settlement = settlement;
+        this.incoming = incoming;
+    }
+
+    Answer place(final PlaceOrder command, final long nowNs)
+    {
+        final String fields = "PLACE " + command.side + " " + fields(command, command.instrumentId);
+        Refused.when(!command.clientOrderId.isValid(), RejectCode.INVALID_REQUEST_ID);
+        Refused.when(null == command.side || areEnumsUnknown(command), RejectCode.INVALID_ENUM_VALUE);
+        final ModelAccount account = catalog.tradingAccount(command.accountId);
+        final ModelOrder known = knownUnlessFree(account, command, fields);
+        if (null != known)
+        {
+            return Answer.duplicate(known);
+        }
+        checkMayOrder(account, command.requestTimeNs, nowNs, 1);
+        Refused.when(isFull(1), RejectCode.BUSY);
+        final ModelOrder order =
+            check(command, account, catalog.instrument(command.instrumentId), fields, nowNs);
+        accept(order);
+        return Answer.done();
+    }
+
+    void accept(final ModelOrder order)
+    {
+        rates.add(order.account.accountId, order.createTimeNs);
+        settlement.accept(order);
+        incoming.arrive(order);
+    }
+
+    /** An order that its instrument takes, with what it has to hold. */
+    ModelOrder check(
+        final PlaceOrder command,
+        final ModelAccount account,
+        final ModelInstrument instrument,
+        final String fields,
+        final long nowNs)
+    {
+        final ModelOrder order = order(command, account, instrument, command.side, fields, nowNs);
+        Refused.when(
+            !Combinations.takes(instrument.status, command.orderType, command.timeInForce),
+            RejectCode.INSTRUMENT_NOT_TRADING);
+        Refused.when(!Combinations.isValid(command, command.side), RejectCode.INVALID_COMBINATION);
+        checkNumbers(command, order, null, nowNs);
+        return order;
+    }
+
+    /** An order that its instrument takes later. */
+    ModelOrder checkLater(
+        final PlaceOrder command,
+        final ModelAccount account,
+        final ModelInstrument instrument,
+        final String fields,
+        final long nowNs)
+    {
+        final ModelOrder order = order(command, account, instrument, command.side, fields, nowNs);
+        Refused.when(!Combinations.isValid(command, command.side), RejectCode.INVALID_COMBINATION);
+        order.isPending = true;
+        checks.checkFields(command, order);
+        checks.checkAmountsLater(order);
+        return order;
+    }
+
+    Answer replace(final ReplaceOrder command, final long nowNs)
+    {
+        final PlaceOrder replacement = command.replacement;
+        final OrderReference target = command.target;
+        final String fields = "REPLACE " +
+            (NULL_VALUE == target.orderId ? target.clientOrderId.toString() : "#" + target.orderId) + " " +
+            fields(replacement, target.instrumentId);
+        Refused.when(!replacement.clientOrderId.isValid(), RejectCode.INVALID_REQUEST_ID);
+        Refused.when(areEnumsUnknown(replacement), RejectCode.INVALID_ENUM_VALUE);
+        final ModelAccount account = catalog.tradingAccount(target.accountId);
+        final boolean keepsId =
+            replacement.isIdFreedByClose && isNamed(orders.find(account, replacement.clientOrderId.toString()), target);
+        final ModelOrder known = keepsId ? null : known(account, replacement, fields);
+        if (null != known)
+        {
+            return Answer.duplicate(known);
+        }
+        checkMayOrder(account, replacement.requestTimeNs, nowNs, 1);
+        final ModelOrder replaced = openOrder(target);
+        Refused.when(
+            OrderType.LIMIT != replacement.orderType && OrderType.LIMIT_MAKER != replacement.orderType,
+            RejectCode.INVALID_COMBINATION);
+        Refused.when(replaced.isWaiting || replaced.isLinked(), RejectCode.INVALID_COMBINATION);
+        final ModelOrder order =
+            order(replacement, account, replaced.instrument, replaced.side, fields, nowNs);
+        Refused.when(
+            !Combinations.takes(order.instrument.status, order.type, order.timeInForce),
+            RejectCode.INSTRUMENT_NOT_TRADING);
+        Refused.when(
+            !Combinations.isReplacementValid(replacement, replaced.side), RejectCode.INVALID_COMBINATION);
+        checkNumbers(replacement, order, replaced, nowNs);
+        rates.add(target.accountId, nowNs);
+        settlement.replace(order, replaced);
+        incoming.arrive(order);
+        return Answer.done();
+    }
+
+    private static boolean isNamed(final ModelOrder order, final OrderReference name)
+    {
+        return null != order && order.instrument.definition.instrumentId() == name.instrumentId &&
+            (NULL_VALUE == name.orderId ?
+            order.clientOrderId.equals(name.clientOrderId.toString()) : order.orderId == name.orderId);
+    }
+
+    Answer amend(final AmendOrder command)
+    {
+        final String newId = command.newClientOrderId.toString();
+        final ModelOrder renamed = newId.isEmpty() ? null : renamed(command, newId);
+        if (null != renamed)
+        {
+            return Answer.duplicate(renamed);
+        }
+        final ModelOrder order = openOrder(command.target);
+        final boolean isNewId = !newId.isEmpty() && !newId.equals(order.clientOrderId);
+        final long lotSize = order.instrument.definition.lotSize();
+        Refused.when(InstrumentStatus.HALT == order.instrument.status, RejectCode.INSTRUMENT_NOT_TRADING);
+        Refused.when(order.isWaiting || order.isLinked() || order.isByQuote(), RejectCode.INVALID_COMBINATION);
+        Refused.when(command.quantity <= 0, RejectCode.INVALID_QUANTITY);
+        Refused.when(0 != command.quantity % lotSize, RejectCode.QUANTITY_NOT_ON_LOT);
+        final long lots = command.quantity / lotSize;
+        if (lots == order.lots && !isNewId)
+        {
+            return Answer.duplicate(order);
+        }
+        Refused.when(lots > order.lots || lots <= order.cum, RejectCode.AMEND_NOT_SMALLER);
+        if (isNewId)
+        {
+            Refused.when(!command.newClientOrderId.isValid(), RejectCode.INVALID_REQUEST_ID);
+            final ModelOrder known = orders.find(order.account, newId);
+            Refused.when(
+                null != known && (command.isIdFreedByClose ? null == known.endStatus : !isCancelledByOwner(known)),
+                RejectCode.DUPLICATE_CLIENT_ORDER_ID);
+            Refused.when(lots == order.lots, RejectCode.AMEND_NOT_SMALLER);
+            settlement.rename(order, newId);
+        }
+        settlement.reduce(order, order.lots - lots, CloseReason.USER_REQUEST);
+        order.shown = Math.min(order.shown, order.leaves);
+        return Answer.done();
+    }
+
+    /** The order that an amendment by an id which nobody knows any more has renamed before, or null. */
+    private ModelOrder renamed(final AmendOrder command, final String newId)
+    {
+        final ModelAccount account = catalog.accounts.get(command.target.accountId);
+        if (null == account || NULL_VALUE != command.target.orderId || !command.target.clientOrderId.isValid())
+        {
+            return null;
+        }
+        final ModelOrder old = orders.find(account, command.target.clientOrderId.toString());
+        final ModelOrder order = orders.find(account, newId);
+        return (null == old || old.instrument.definition.instrumentId() != command.target.instrumentId) &&
+            null != order && null == order.endStatus && !order.isWaiting &&
+            order.instrument.definition.instrumentId() == command.target.instrumentId &&
+            order.lots * order.instrument.definition.lotSize() == command.quantity ? order : null;
+    }
+
+    /** It arrives anew at its new price, but stays the order that it is. */
+    Answer move(final MoveOrder command, final long nowNs)
+    {
+        final ModelOrder order = openOrder(command.target);
+        Refused.when(order.isWaiting || order.isLinked(), RejectCode.INVALID_COMBINATION);
+        final boolean isAhead = command.requestTimeNs > nowNs + limits.maxRequestTimeAheadNs;
+        if (command.price == order.priceTicks * order.instrument.definition.tickSize())
+        {
+            order.requestTimeNs = isAhead ? order.requestTimeNs : Math.max(order.requestTimeNs, command.requestTimeNs);
+            return Answer.duplicate(order);
+        }
+        Refused.when(isAhead || command.requestTimeNs <= order.requestTimeNs, RejectCode.STALE_REQUEST);
+        Refused.when(AccountStatus.ACTIVE != order.account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
+        Refused.when(
+            !Combinations.takes(
+                order.instrument.status, OrderType.LIMIT_MAKER == order.type ? order.type : OrderType.LIMIT,
+                order.timeInForce),
+            RejectCode.INSTRUMENT_NOT_TRADING);
+        final long priceTicks = checks.checkMove(order, command.price);
+        order.requestTimeNs = command.requestTimeNs;
+        order.instrument.side(order.side).remove(order);
+        settlement.move(order, priceTicks);
+        incoming.arrive(order);
+        return Answer.done();
+    }
+
+    Answer cancel(final OrderReference command)
+    {
+        final ModelOrder order = find(command);
+        if (OrderStatus.CANCELED == order.status())
+        {
+            return Answer.duplicate(order);
+        }
+        checkOpen(order);
+        settlement.close(order, OrderStatus.CANCELED, CloseReason.USER_REQUEST);
+        return Answer.done();
+    }
+
+    Answer query(final OrderReference query)
+    {
+        return Answer.status(find(query));
+    }
+
+    Answer massCancel(final MassCancel command)
+    {
+        Refused.when(command.hasSide && null == command.side, RejectCode.INVALID_ENUM_VALUE);
+        final ModelAccount account = catalog.account(command.accountId);
+        final ModelInstrument instrument = 0 == command.instrumentId ? null : catalog.instrument(command.instrumentId);
+        return Answer.cancelled(cancelAll(
+            order -> order.account == account &&
+                (null == instrument || order.instrument == instrument) &&
+                (!command.hasSide || order.side == command.side),
+            CloseReason.MASS_CANCEL));
+    }
+
+    /** By order id. */
+    int cancelAll(final Predicate<ModelOrder> isMeant, final CloseReason reason)
+    {
+        final List<ModelOrder> meant = orders.open.values().stream().filter(isMeant).toList();
+        return settlement.closeAll(meant, reason);
+    }
+
+    /** Before anything else happens: all orders whose time has come. */
+    void expire(final long nowNs)
+    {
+        orders.open.values().stream()
+            .filter(order -> NULL_VALUE != order.expireTimeNs && order.expireTimeNs <= nowNs)
+            .sorted(Comparator.<ModelOrder>comparingLong(order -> order.expireTimeNs)
+                .thenComparingLong(order -> order.orderId))
+            .toList()
+            .forEach(order -> settlement.close(order, OrderStatus.EXPIRED, CloseReason.GTD_EXPIRED));
+    }
+
+    static boolean areEnumsUnknown(final PlaceOrder command)
+    {
+        return null == command.orderType || null == command.timeInForce || null == command.selfTradePrevention;
+    }
+
+    /** Whoever cancels an order may place another with its id. */
+    private boolean isIdFree(final ModelAccount account, final PlaceOrder command)
+    {
+        final ModelOrder known = orders.find(account, command.clientOrderId.toString());
+        return null != known && isCancelledByOwner(known) && known.requestTimeNs < command.requestTimeNs;
+    }
+
+    private static boolean isCancelledByOwner(final ModelOrder order)
+    {
+        return OrderStatus.CANCELED == order.endStatus &&
+            List.of(CloseReason.USER_REQUEST, CloseReason.MASS_CANCEL, CloseReason.REPLACED).contains(order.endReason);
+    }
+
+    /** As {@link #known}, but a command may use the id of an order that its owner has cancelled. */
+    ModelOrder knownUnlessFree(final ModelAccount account, final PlaceOrder command, final String fields)
+    {
+        return command.mayReuseId && isIdFree(account, command) ? null : known(account, command, fields);
+    }
+
+    /** The order that this command placed before, or null. */
+    ModelOrder known(final ModelAccount account, final PlaceOrder command, final String fields)
+    {
+        final ModelOrder known = orders.find(account, command.clientOrderId.toString());
+        if (command.isIdFreedByClose)
+        {
+            Refused.when(null != known && null == known.endStatus, RejectCode.DUPLICATE_CLIENT_ORDER_ID);
+            return null;
+        }
+        Refused.when(null != known && !known.command.equals(fields), RejectCode.DUPLICATE_CLIENT_ORDER_ID);
+        return known;
+    }
+
+    void checkMayOrder(
+        final ModelAccount account, final long requestTimeNs, final long nowNs, final int orderCount)
+    {
+        final boolean isForgotten = NULL_VALUE != account.forgottenRequestTimeNs &&
+            requestTimeNs <= account.forgottenRequestTimeNs;
+        Refused.when(
+            NULL_VALUE == requestTimeNs || isForgotten || requestTimeNs > nowNs + limits.maxRequestTimeAheadNs,
+            RejectCode.STALE_REQUEST);
+        Refused.when(AccountStatus.ACTIVE != account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
+        rates.check(account.accountId, nowNs, orderCount);
+    }
+
+    boolean isFull(final int count)
+    {
+        return orders.open.size() + count > limits.maxOpenOrders || !ledger.hasRoomFor(1);
+    }
+
+    private void checkNumbers(
+        final PlaceOrder command, final ModelOrder order, final ModelOrder replaced, final long nowNs)
+    {
+        Refused.when(
+            TimeInForce.GTD == command.timeInForce && command.expireTimeNs <= nowNs, RejectCode.INVALID_EXPIRY);
+        checks.checkFields(command, order);
+        checks.checkAmounts(order, replaced);
+    }
+
+    private static ModelOrder order(
+        final PlaceOrder command,
+        final ModelAccount account,
+        final ModelInstrument instrument,
+        final Side side,
+        final String fields,
+        final long nowNs)
+    {
+        final ModelOrder order = new ModelOrder();
+        order.account = account;
+        order.instrument = instrument;
+        order.clientOrderId = command.clientOrderId.toString();
+        order.command = fields;
+        order.side = side;
+        order.type = command.orderType;
+        order.timeInForce = command.timeInForce;
+        order.selfTradePrevention = command.selfTradePrevention;
+        order.expireTimeNs = command.expireTimeNs;
+        order.createTimeNs = nowNs;
+        order.requestTimeNs = command.requestTimeNs;
+        return order;
+    }
+
+    static String fields(final PlaceOrder command, final int instrumentId)
+    {
+        return new Line("in").with("instrument", instrumentId).with("type", command.orderType)
+            .with("tif", command.timeInForce).with("stp", command.selfTradePrevention).with("price", command.price)
+            .with("quantity", command.quantity).with("quote", command.quoteQuantity).with("stop", command.stopPrice)
+            .with("display", command.displayQuantity).with("expire", command.expireTimeNs).toString();
+    }
+
+    private ModelOrder find(final OrderReference command)
+    {
+        final boolean isById = NULL_VALUE != command.orderId;
+        Refused.when(!isById && !command.clientOrderId.isValid(), RejectCode.INVALID_REQUEST_ID);
+        final ModelAccount account = catalog.account(command.accountId);
+        final ModelInstrument instrument = catalog.instrument(command.instrumentId);
+        final ModelOrder order = isById ? orders.find(command.orderId) :
+            orders.find(account, command.clientOrderId.toString());
+        Refused.when(
+            null == order || order.account != account || order.instrument != instrument, RejectCode.UNKNOWN_ORDER);
+        return order;
+    }
+
+    private ModelOrder openOrder(final OrderReference command)
+    {
+        final ModelOrder order = find(command);
+        checkOpen(order);
+        return order;
+    }
+
+    private static void checkOpen(final ModelOrder order)
+    {
+        if (null != order.endStatus)
+        {
+            throw new Refused(RejectCode.ORDER_ALREADY_CLOSED, order);
+        }
+    }
+}
