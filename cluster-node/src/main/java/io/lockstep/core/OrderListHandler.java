@@ -32,7 +32,7 @@ final class OrderListHandler
     private final ExchangeState state;
     private final UBSCore ubs;
     private final MatchingEngine engine;
-    private final OrderCommandHandler orders;
+    private final OrderCommandHandler orderHandler;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
     private final OrderRules rules;
@@ -45,13 +45,13 @@ final class OrderListHandler
     OrderListHandler(
         final ExchangeState state,
         final MatchingEngine engine,
-        final OrderCommandHandler orders,
+        final OrderCommandHandler orderHandler,
         final ExchangeEvents events,
         final CommandOutcome outcome)
     {
         this.state = state;
         this.engine = engine;
-        this.orders = orders;
+        this.orderHandler = orderHandler;
         this.events = events;
         this.outcome = outcome;
         ubs = state.ubs;
@@ -98,7 +98,7 @@ final class OrderListHandler
         }
         for (int i = 0; i < command.contingencyType.orderCount(); i++)
         {
-            final RejectCode code = orders.checkRequest(command.orders[i], drafts[i]);
+            final RejectCode code = orderHandler.checkRequest(command.orders[i], drafts[i]);
             if (RejectCode.NONE != code)
             {
                 return code;
@@ -115,7 +115,7 @@ final class OrderListHandler
         for (int i = 0; i < count; i++)
         {
             drafts[i].fingerprint = OrderFingerprint.of(command, i);
-            final Order known = orders.findKnown(command.orders[i], drafts[i]);
+            final Order known = orderHandler.findKnown(command.orders[i], drafts[i]);
             if (null != known && !OrderCommandHandler.isRepeat(known, command.orders[i], drafts[i]))
             {
                 return RejectCode.DUPLICATE_CLIENT_ORDER_ID;
@@ -148,7 +148,7 @@ final class OrderListHandler
     {
         for (int i = 0; i < command.contingencyType.orderCount(); i++)
         {
-            final Order known = orders.findKnown(command.orders[i], drafts[i]);
+            final Order known = orderHandler.findKnown(command.orders[i], drafts[i]);
             if (null != known)
             {
                 outcome.addOrderState(known);
@@ -206,7 +206,7 @@ final class OrderListHandler
         final int counted = state.featureLevel >= COUNTS_ALL_ORDERS ? count : 1;
         for (int i = 0; i < count; i++)
         {
-            final RejectCode code = orders.checkOwner(command.orders[i], drafts[i], counted);
+            final RejectCode code = orderHandler.checkOwner(command.orders[i], drafts[i], counted);
             if (RejectCode.NONE != code)
             {
                 return code;
@@ -315,7 +315,7 @@ final class OrderListHandler
     {
         final OrderDraft draft = drafts[number];
         draft.stopTicks = NULL_VALUE == command.orders[number].stopPrice ? NULL_VALUE : draft.stopTicks;
-        orders.create(command.orders[number], draft, order);
+        orderHandler.create(command.orders[number], draft, order);
         order.joinList();
     }
 
@@ -395,7 +395,7 @@ final class OrderListHandler
         firstOrder.accountId = command.accountId;
         firstOrder.instrumentId = command.instrumentId;
         firstOrder.orderId = command.listId;
-        final boolean isClosed = RejectCode.NONE == orders.find(firstOrder) &&
+        final boolean isClosed = RejectCode.NONE == orderHandler.find(firstOrder) &&
             Order.NONE == state.orders.open(command.listId);
         if (!isClosed)
         {

@@ -15,7 +15,7 @@ final class TrailingStopHandler
     private final ExchangeState state;
     private final UBSCore ubs;
     private final MatchingEngine engine;
-    private final OrderCommandHandler orders;
+    private final OrderCommandHandler orderHandler;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
     private final TrailingStopRules rules;
@@ -26,13 +26,13 @@ final class TrailingStopHandler
     TrailingStopHandler(
         final ExchangeState state,
         final MatchingEngine engine,
-        final OrderCommandHandler orders,
+        final OrderCommandHandler orderHandler,
         final ExchangeEvents events,
         final CommandOutcome outcome)
     {
         this.state = state;
         this.engine = engine;
-        this.orders = orders;
+        this.orderHandler = orderHandler;
         this.events = events;
         this.outcome = outcome;
         ubs = state.ubs;
@@ -42,13 +42,13 @@ final class TrailingStopHandler
 
     CommandOutcome place(final PlaceTrailingStop command)
     {
-        RejectCode code = orders.checkRequest(command.order, draft);
+        RejectCode code = orderHandler.checkRequest(command.order, draft);
         if (RejectCode.NONE != code)
         {
             return reject(code, command.order);
         }
         draft.fingerprint = OrderFingerprint.of(command);
-        final Order known = orders.findKnown(command.order, draft);
+        final Order known = orderHandler.findKnown(command.order, draft);
         if (null != known && !(command.order.mayReuseId && OrderCommandHandler.isIdFree(known, command.order)))
         {
             return OrderCommandHandler.isRepeat(known, command.order, draft) ?
@@ -66,7 +66,7 @@ final class TrailingStopHandler
 
     private RejectCode checkOrder(final PlaceTrailingStop command)
     {
-        final RejectCode code = orders.checkOwner(command.order, draft);
+        final RejectCode code = orderHandler.checkOwner(command.order, draft);
         if (RejectCode.NONE != code)
         {
             return code;
@@ -89,7 +89,7 @@ final class TrailingStopHandler
         draft.stopTicks = NULL_VALUE == command.order.stopPrice ? NULL_VALUE : draft.stopTicks;
         draft.receiveHandle = ubs.openBalance(draft.accountIndex, instrument.receiveAssetId(draft.side));
         ubs.hold(draft.payHandle, draft.holdAmount, leg);
-        orders.create(command.order, draft, order);
+        orderHandler.create(command.order, draft, order);
         events.onOrderAccepted(
             order, ubs.accountAt(draft.accountIndex).nextAccountSeq(), instrument.payAssetId(draft.side), leg);
         engine.addWaiting(order);

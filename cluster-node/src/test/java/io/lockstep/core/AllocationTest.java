@@ -51,7 +51,7 @@ class AllocationTest
             run(machine, workload);
         }
         grow(machine);
-        // Until the orders it ended are no longer among the latest: some are then kept for their accounts.
+        // Run until its closed orders have left the window, so that some are kept for their accounts.
         run(machine, workload);
         run(machine, workload);
 

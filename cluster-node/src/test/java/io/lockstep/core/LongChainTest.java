@@ -143,7 +143,7 @@ class LongChainTest
         assertEquals(0, machine.openOrderCount());
     }
 
-    /** To look through all orders of its owner at each level would take minutes, and nobody pays for it. */
+    /** Scanning all of the account's orders at each level would take minutes, for an order that pays no fee. */
     @Test
     @Timeout(20)
     void shouldLookThroughTheOwnersOrdersOnceForAnOrderThatExpires()

@@ -112,7 +112,7 @@ class ClosedOrdersTest
         final boolean expected = isRemembered(index, count);
         assertEquals(expected, isShown(closed.find(owner, clientId(index), hash), index), what);
         assertEquals(expected, isShown(closed.find(owner, orderId(index)), index), what);
-        // The same hash, but somebody else's, or another id: only the whole of both may tell.
+        // The same hash with another account or another id must not match.
         assertNull(closed.find(other, clientId(index), hash), what);
         assertNull(closed.find(other, orderId(index)), what);
         assertNull(closed.find(owner, id.set("other"), hash), what);

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class CraftedIdsTest
 {
     private static final long ACCOUNT_ID = 7;
-    /** The bits of a hash that say where an ended order is looked for. */
+    /** The hash bits that select a closed order's chain. */
     private static final int PLACE = 0x1_FFFF;
     private static final int IDS = 300;
 

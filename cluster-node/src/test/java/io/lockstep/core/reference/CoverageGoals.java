@@ -28,7 +28,7 @@ final class CoverageGoals
         RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY);
 
     /**
-     * Reasons that no OrderClosed has: NONE is of a fill, REPLACED is told by OrderReplaced, DISCONNECT
+     * Reasons that no OrderClosed has: NONE is of a fill, REPLACED is reported by OrderReplaced, DISCONNECT
      * comes of a session's end, which is no command: io.lockstep.service.DisconnectTest. NOTIONAL is of a MARKET order
      * that waited for another: io.lockstep.core.scenario.WorkingOrderScenarioTest.
      */

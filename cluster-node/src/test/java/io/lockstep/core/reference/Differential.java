@@ -46,7 +46,7 @@ final class Differential
         return core;
     }
 
-    /** Give a command to both; a difference is thrown. True when it was applied, false when it was refused. */
+    /** Applies a command to both, and throws on a mismatch. Returns true if it was applied, false if rejected. */
     boolean apply(final Command command)
     {
         commands++;

@@ -17,7 +17,7 @@ final class Matching
         DONE,
         /** It met its owner and ends. */
         SELF_TRADE,
-        /** Nobody left within its limit. */
+        /** No resting order remains within the taker's limit. */
         OUT_OF_REACH,
         /** What it may spend does not buy a lot at the next price. */
         AFFORDS_NONE

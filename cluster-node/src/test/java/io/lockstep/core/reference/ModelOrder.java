@@ -57,7 +57,7 @@ final class ModelOrder
     /** By quote quantity, and what is left does not buy one lot. */
     boolean isSpent;
     OrderStatus endStatus;
-    /** Place among all orders that have ended, from 1. */
+    /** Position among all closed orders, from 1. */
     long endNumber;
     CloseReason endReason = CloseReason.NONE;
 

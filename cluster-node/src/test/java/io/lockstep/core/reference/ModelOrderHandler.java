@@ -193,7 +193,7 @@ final class ModelOrderHandler
         return Answer.done();
     }
 
-    /** The order that an amendment by an id which nobody knows any more has renamed before, or null. */
+    /** Returns the order that an earlier copy of this amendment renamed, so that its old id is unknown, or null. */
     private ModelOrder renamed(final AmendOrder command, final String newId)
     {
         final ModelAccount account = catalog.accounts.get(command.target.accountId);
@@ -287,7 +287,7 @@ final class ModelOrderHandler
         return null == command.orderType || null == command.timeInForce || null == command.selfTradePrevention;
     }
 
-    /** Whoever cancels an order may place another with its id. */
+    /** The client order id of an order that its owner cancelled can be reused. */
     private boolean isIdFree(final ModelAccount account, final PlaceOrder command)
     {
         final ModelOrder known = orders.find(account, command.clientOrderId.toString());

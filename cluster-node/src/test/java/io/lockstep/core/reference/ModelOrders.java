@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class ModelOrders
 {
     final Map<Long, ModelOrder> open = new TreeMap<>();
-    /** In the order in which they ended. */
+    /** In the order in which they closed. */
     final Map<Long, ModelOrder> closed = new LinkedHashMap<>();
     private final Map<String, ModelOrder> byClientId = new HashMap<>();
     private final Limits limits;
@@ -64,7 +64,7 @@ final class ModelOrders
         return count;
     }
 
-    /** Off the book and among the ended. */
+    /** Moves an order from the book to the closed orders. */
     void end(final ModelOrder order, final OrderStatus status, final CloseReason reason)
     {
         order.endStatus = status;
@@ -91,7 +91,7 @@ final class ModelOrders
             .filter(other -> other.account == order.account && other.endNumber > order.endNumber).count();
     }
 
-    /** Those that only their accounts remember by account, then the others; in the order in which they ended. */
+    /** First the orders that accounts keep beyond the window, by account, then the window; each oldest first. */
     List<ModelOrder> closedInOrder()
     {
         return closed.values().stream().sorted(
@@ -102,7 +102,7 @@ final class ModelOrders
     void rename(final ModelOrder order, final String clientOrderId)
     {
         forgetId(order);
-        // An order that had the old id before is still remembered. The one that ended last counts.
+        // An earlier order with the old id may still be retained. The one that closed last wins.
         closed.values().stream()
             .filter(ended -> ended.account == order.account && ended.clientOrderId.equals(order.clientOrderId))
             .forEach(ended -> byClientId.put(key(ended.account, ended.clientOrderId), ended));

@@ -64,7 +64,7 @@ class PoisonTest
         return refused;
     }
 
-    /** 1 when it was refused and the hash looked at. */
+    /** Returns 1 if the command was rejected and the state hash was compared. */
     private static int give(final Differential differential, final Command command, final boolean isHashed)
     {
         if (!isHashed)

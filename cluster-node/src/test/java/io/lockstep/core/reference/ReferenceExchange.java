@@ -77,7 +77,7 @@ public final class ReferenceExchange implements CommandTarget<Answer>
         return events.take();
     }
 
-    /** A refusal is one event; before there is a chain to put one in, none. */
+    /** A reject emits one event, or none before genesis. */
     private Answer answer(final Subject subject, final Supplier<Answer> command)
     {
         if (0 == chainId)
@@ -222,7 +222,7 @@ public final class ReferenceExchange implements CommandTarget<Answer>
             () -> countdowns.set(command, nowNs));
     }
 
-    /** A question leaves no event, not even when it is refused. */
+    /** A query emits no event, even when it is rejected. */
     @Override
     public Answer queryOrder(final OrderReference query)
     {
@@ -313,7 +313,7 @@ public final class ReferenceExchange implements CommandTarget<Answer>
             Subject.money(command.accountId, 0, command.transferId), () -> money.complete(command));
     }
 
-    /** That it is told is all that can be compared. */
+    /** Only the fact that the event is emitted can be compared. */
     @Override
     public Answer takeStateHash()
     {

@@ -43,7 +43,7 @@ final class Refused extends RuntimeException
         return limit;
     }
 
-    /** The ended order that the answer tells of, or null. */
+    /** The closed order that the reply reports, or null. */
     ModelOrder order()
     {
         return order;

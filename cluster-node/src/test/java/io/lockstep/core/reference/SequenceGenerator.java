@@ -385,7 +385,7 @@ final class SequenceGenerator
         });
     }
 
-    /** An instrument that opens by an auction, where nothing but its orders tells a price. */
+    /** An instrument that opens with an auction and has no reference price. */
     private void newcomer()
     {
         final int shape = chance.of(1, 3, 4);

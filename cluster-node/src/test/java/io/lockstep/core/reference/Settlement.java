@@ -75,7 +75,7 @@ final class Settlement implements Matching.Effects
         }
     }
 
-    /** One order of a list was filled, triggered or ended: the others end. */
+    /** One order of a list was filled, triggered or closed, so the others close. */
     private void closeOthers(final ModelOrder order, final OrderStatus status)
     {
         if (null != order.list)
@@ -113,7 +113,7 @@ final class Settlement implements Matching.Effects
         events.orderAccepted(order, order.account.nextSeq(), after);
     }
 
-    /** Cancel some, and what ends with them; tell how many ended. */
+    /** Cancels orders together with the rest of their lists, and returns how many closed. */
     int closeAll(final List<ModelOrder> meant, final CloseReason reason)
     {
         final int openBefore = orders.open.size();
@@ -227,7 +227,7 @@ final class Settlement implements Matching.Effects
         endIfDone(taker);
     }
 
-    /** Told, never paid with: it may stop at the end of a long. */
+    /** Only reported, never paid, so it may saturate. */
     private static long saturated(final long sum, final long more)
     {
         return sum > Long.MAX_VALUE - more ? Long.MAX_VALUE : sum + more;

@@ -40,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /**
  * Runs a table of commands, one a line, each followed by the lines of what must come of it ({@code => …}). Empty
  * lines and lines with a leading {@code #} are for the reader. The audit of the whole state runs after every command,
- * and a refused command must leave the state hash as it was.
+ * and a rejected command must leave the state hash as it was.
  * <pre>
  * deposit 7 asset 2 amount 100 id d1
  * => DEPOSIT 7 asset 2 100 (100/0 v1)

@@ -1,2 +1,2 @@
-/** Reads what a process tells Prometheus, in the tests of that process. */
+/** Parses a process's Prometheus output, for the tests of that process. */
 package io.lockstep.metrics.testing;

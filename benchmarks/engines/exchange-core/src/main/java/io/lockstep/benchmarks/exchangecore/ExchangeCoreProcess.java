@@ -12,11 +12,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Main of a process that does one thing with exchange-core; its first argument says what:
+ * The child process that runs exchange-core. The first argument selects the task:
  * <pre>
- * make DIR NAME=VALUE...      write a stream and what is expected of it; {@link WorkloadShape} has the names
+ * make DIR NAME=VALUE...      write a stream and its expected results; {@link WorkloadShape} has the names
  * balances STREAM FILE        write the final balances without fees
- * inline|pipeline|journal STREAM    be timed, see {@link WorkerLoop}
+ * inline|pipeline|journal STREAM    serve timing requests, see {@link WorkerLoop}
  * </pre>
  */
 public final class ExchangeCoreProcess
