@@ -7,17 +7,18 @@
     <allow class="java.util.Arrays"/>
     <allow class="java.util.Objects"/>
     <allow pkg="io.lockstep.core"/>
-    <subpackage name="types"><disallow class="io\.lockstep\.core\.([A-Z]|(memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>
+    <subpackage name="types"><disallow class="io\.lockstep\.core\.([A-Z]|(command|memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>
+    <subpackage name="command"><disallow class="io\.lockstep\.core\.([A-Z]|(memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="memory">
       <allow class="org.agrona.UnsafeApi"/>
       <allow class="org.agrona.concurrent.UnsafeBuffer"/>
       <allow class="java.lang.ref.Cleaner"/>
-      <disallow class="io\.lockstep\.core\.([A-Z]|(instrument|ubs|book|order)\.).*" regex="true"/>
+      <disallow class="io\.lockstep\.core\.([A-Z]|(command|instrument|ubs|book|order)\.).*" regex="true"/>
     </subpackage>
-    <subpackage name="instrument"><disallow class="io\.lockstep\.core\.([A-Z]|(ubs|book|order)\.).*" regex="true"/></subpackage>
-    <subpackage name="ubs"><disallow class="io\.lockstep\.core\.([A-Z]|(instrument|book|order)\.).*" regex="true"/></subpackage>
-    <subpackage name="book"><disallow class="io\.lockstep\.core\.([A-Z]|order\.).*" regex="true"/></subpackage>
-    <subpackage name="order"><disallow class="io\.lockstep\.core\.[A-Z].*" regex="true"/></subpackage>
+    <subpackage name="instrument"><disallow class="io\.lockstep\.core\.([A-Z]|(command|ubs|book|order)\.).*" regex="true"/></subpackage>
+    <subpackage name="ubs"><disallow class="io\.lockstep\.core\.([A-Z]|(command|instrument|book|order)\.).*" regex="true"/></subpackage>
+    <subpackage name="book"><disallow class="io\.lockstep\.core\.([A-Z]|(command|order)\.).*" regex="true"/></subpackage>
+    <subpackage name="order"><disallow class="io\.lockstep\.core\.([A-Z]|command\.).*" regex="true"/></subpackage>
   </subpackage>
   <subpackage name="service">
     <disallow pkg="io.lockstep.node"/>

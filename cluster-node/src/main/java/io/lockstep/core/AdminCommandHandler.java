@@ -1,5 +1,6 @@
 package io.lockstep.core;
 
+import io.lockstep.core.command.AccountUpdate;
 import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;

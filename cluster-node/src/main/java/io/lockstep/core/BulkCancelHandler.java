@@ -4,6 +4,8 @@ import io.lockstep.core.book.BookSide;
 import io.lockstep.core.book.ExpiryQueue;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.StopOrderBook;
+import io.lockstep.core.command.CancelAllAfter;
+import io.lockstep.core.command.MassCancel;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderStatus;

@@ -1,6 +1,7 @@
 package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
+import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;

@@ -1,5 +1,18 @@
 package io.lockstep.core;
 
+import io.lockstep.core.command.AccountUpdate;
+import io.lockstep.core.command.AmendOrder;
+import io.lockstep.core.command.CancelAllAfter;
+import io.lockstep.core.command.ListReference;
+import io.lockstep.core.command.MassCancel;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.command.PlaceTrailingStop;
+import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;

@@ -2,6 +2,9 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.BookPrefetcher;
 import io.lockstep.core.book.Order;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderRegistry;
 import io.lockstep.core.ubs.UBSCore;

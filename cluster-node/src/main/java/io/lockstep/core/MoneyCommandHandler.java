@@ -1,5 +1,7 @@
 package io.lockstep.core;
 
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.ExchangeLimits;

@@ -2,6 +2,11 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.command.AmendOrder;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;

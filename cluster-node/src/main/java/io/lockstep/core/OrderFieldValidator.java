@@ -1,5 +1,6 @@
 package io.lockstep.core;
 
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;

@@ -1,5 +1,9 @@
 package io.lockstep.core;
 
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.types.Hashing64;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;

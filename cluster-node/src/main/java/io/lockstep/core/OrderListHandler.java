@@ -2,6 +2,10 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.command.ListReference;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.types.CloseReason;

@@ -2,6 +2,8 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.BalanceLeg;

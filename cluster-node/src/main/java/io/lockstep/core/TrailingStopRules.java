@@ -2,6 +2,7 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderType;

@@ -1,10 +1,10 @@
 package io.lockstep.service;
 
-import io.lockstep.core.AccountUpdate;
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.WithdrawalCompletion;
+import io.lockstep.core.command.AccountUpdate;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;

@@ -6,7 +6,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.core.Lookahead;
-import io.lockstep.core.MoveOrder;
+import io.lockstep.core.command.MoveOrder;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;

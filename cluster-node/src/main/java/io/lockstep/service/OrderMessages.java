@@ -1,13 +1,13 @@
 package io.lockstep.service;
 
-import io.lockstep.core.AmendOrder;
-import io.lockstep.core.ListReference;
-import io.lockstep.core.MoveOrder;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.PlaceOrderList;
-import io.lockstep.core.PlaceTrailingStop;
-import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.command.AmendOrder;
+import io.lockstep.core.command.ListReference;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.command.PlaceTrailingStop;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.Quantities;

@@ -2,6 +2,12 @@ package io.lockstep.core;
 
 import com.sun.management.ThreadMXBean;
 import io.lockstep.core.book.Order;
+import io.lockstep.core.command.AccountUpdate;
+import io.lockstep.core.command.MassCancel;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.property.Workload;

@@ -1,5 +1,7 @@
 package io.lockstep.core;
 
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.scenario.EventText;

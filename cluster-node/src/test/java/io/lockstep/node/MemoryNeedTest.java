@@ -3,8 +3,8 @@ package io.lockstep.node;
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.Code16;
@@ -17,11 +17,11 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import org.junit.jupiter.api.Test;
 
-import javax.management.JMException;
-import javax.management.ObjectName;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import javax.management.JMException;
+import javax.management.ObjectName;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,6 +1,6 @@
 package io.lockstep.service;
 
-import io.lockstep.core.OrderReference;
+import io.lockstep.core.command.OrderReference;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;

@@ -1,14 +1,14 @@
 package io.lockstep.core.property;
 
-import io.lockstep.core.AmendOrder;
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.MassCancel;
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.MoveOrder;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.command.AmendOrder;
+import io.lockstep.core.command.MassCancel;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.Code16;

@@ -1,7 +1,7 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.AccountUpdate;
-import io.lockstep.core.MassCancel;
+import io.lockstep.core.command.AccountUpdate;
+import io.lockstep.core.command.MassCancel;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.AccountStatus;

@@ -1,6 +1,6 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.SelfTradePrevention;

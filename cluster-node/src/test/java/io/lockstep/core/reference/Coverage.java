@@ -1,9 +1,9 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.PlaceOrderList;
-import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.RejectCode;
 
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
-import io.lockstep.core.PlaceOrderList;
 import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
+import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;

@@ -1,6 +1,6 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.CancelAllAfter;
+import io.lockstep.core.command.CancelAllAfter;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RejectCode;

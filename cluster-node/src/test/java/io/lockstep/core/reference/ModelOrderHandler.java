@@ -1,11 +1,11 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.AmendOrder;
-import io.lockstep.core.MassCancel;
-import io.lockstep.core.MoveOrder;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.command.AmendOrder;
+import io.lockstep.core.command.MassCancel;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;

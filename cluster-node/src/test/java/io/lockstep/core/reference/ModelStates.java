@@ -1,6 +1,6 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.AccountUpdate;
+import io.lockstep.core.command.AccountUpdate;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.RejectCode;

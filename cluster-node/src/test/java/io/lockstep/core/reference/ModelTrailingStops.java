@@ -1,7 +1,7 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.PlaceTrailingStop;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RejectCode;

@@ -1,7 +1,7 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.WithdrawalCompletion;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.WithdrawalCompletion;
 
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.CloseReason;

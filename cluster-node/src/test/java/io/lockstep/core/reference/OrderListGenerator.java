@@ -1,8 +1,8 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.ListReference;
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.PlaceOrderList;
+import io.lockstep.core.command.ListReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.SelfTradePrevention;

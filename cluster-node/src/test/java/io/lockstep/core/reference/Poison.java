@@ -1,8 +1,8 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.PlaceOrderList;
-import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.RequestId;
 

@@ -1,8 +1,8 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.AccountUpdate;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.AccountUpdate;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;

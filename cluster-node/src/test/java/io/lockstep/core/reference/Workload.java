@@ -1,14 +1,14 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.AmendOrder;
-import io.lockstep.core.CancelAllAfter;
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.MoveOrder;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.PlaceOrderList;
-import io.lockstep.core.PlaceTrailingStop;
-import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.command.AmendOrder;
+import io.lockstep.core.command.CancelAllAfter;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.command.PlaceTrailingStop;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;

@@ -1,8 +1,8 @@
 package io.lockstep.core.reference;
 
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.Code16;

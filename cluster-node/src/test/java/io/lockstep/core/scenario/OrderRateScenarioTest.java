@@ -1,7 +1,7 @@
 package io.lockstep.core.scenario;
 
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.property.StateCopy;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;

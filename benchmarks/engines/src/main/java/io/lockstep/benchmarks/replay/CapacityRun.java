@@ -2,9 +2,9 @@ package io.lockstep.benchmarks.replay;
 
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.Code16;

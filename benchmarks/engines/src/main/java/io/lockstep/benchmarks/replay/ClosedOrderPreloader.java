@@ -1,8 +1,8 @@
 package io.lockstep.benchmarks.replay;
 
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.PlaceOrder;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderType;

@@ -1,14 +1,14 @@
 package io.lockstep.benchmarks.replay;
 
-import io.lockstep.core.AmendOrder;
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.Lookahead;
-import io.lockstep.core.MoneyCommand;
-import io.lockstep.core.MoveOrder;
-import io.lockstep.core.OrderReference;
-import io.lockstep.core.PlaceOrder;
-import io.lockstep.core.ReplaceOrder;
+import io.lockstep.core.command.AmendOrder;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;

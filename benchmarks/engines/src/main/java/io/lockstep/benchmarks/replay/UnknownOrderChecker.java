@@ -2,7 +2,7 @@ package io.lockstep.benchmarks.replay;
 
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.OrderReference;
+import io.lockstep.core.command.OrderReference;
 import io.lockstep.core.types.RejectCode;
 
 /**

@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.command;
 
 /**
  * A dead man's switch: cancels an account's open orders after a countdown, unless the command is repeated before then.

@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.command;
 
 /** A command to place a trailing stop. Mutable and reused. */
 public final class PlaceTrailingStop

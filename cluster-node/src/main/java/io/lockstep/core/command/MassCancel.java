@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.command;
 
 import io.lockstep.core.types.Side;
 

@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.command;
 
 /** A command to change an open order's price. Mutable and reused. */
 public final class MoveOrder

@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.command;
 
 /** A command to cancel an order and place a new one with the same account, instrument and side. Mutable and reused. */
 public final class ReplaceOrder
