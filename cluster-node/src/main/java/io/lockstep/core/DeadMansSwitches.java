@@ -1,6 +1,6 @@
 package io.lockstep.core;
 
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Invariants;
@@ -30,7 +30,7 @@ final class DeadMansSwitches
 
     private final UBSCore ubs;
     private final int maxSize;
-    private final Memory memory = new Memory(64 * LENGTH);
+    private final OffHeapMemory memory = new OffHeapMemory(64 * LENGTH);
     private final HashIndex byOwner = new HashIndex(64);
     private int[] heap = new int[64];
     private int size;

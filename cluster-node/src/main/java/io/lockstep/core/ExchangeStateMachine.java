@@ -53,7 +53,7 @@ public final class ExchangeStateMachine
     private final InstrumentStatusHandler instruments;
     private final MoneyCommandHandler money;
     private final AdminCommandHandler administration;
-    private final Lookahead lookahead = new Lookahead(state);
+    private final CommandPrefetcher prefetcher = new CommandPrefetcher(state);
 
     public ExchangeStateMachine(final ExchangeEvents events)
     {
@@ -487,9 +487,9 @@ public final class ExchangeStateMachine
         return state;
     }
 
-    public Lookahead lookahead()
+    public CommandPrefetcher prefetcher()
     {
-        return lookahead;
+        return prefetcher;
     }
 
     /** Returns the off-heap bytes used by the records of accounts, balances and orders. */
@@ -531,8 +531,8 @@ public final class ExchangeStateMachine
     }
 
     /** Starts restoring a snapshot and returns the receiver of its records. This state machine must be new. */
-    public StateRestore restore()
+    public StateRestorer restore()
     {
-        return new StateRestore(state, this);
+        return new StateRestorer(state, this);
     }
 }

@@ -70,7 +70,7 @@ public final class ExchangeClusteredService implements ClusteredService
         final ExecutionReportPublisher reports = new ExecutionReportPublisher(command, sessions, events, egress);
         core = new ExchangeStateMachine(
             between.apply(new EventFanOut(new EventEncoder(command, events, status), reports)));
-        lookahead = new LogLookahead(core.lookahead());
+        lookahead = new LogLookahead(core.prefetcher());
         ingress = new IngressAdapter(
             command, core, events, reports, new ResultPublisher(command, events, egress), verdicts);
     }

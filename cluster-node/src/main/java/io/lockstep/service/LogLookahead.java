@@ -5,7 +5,7 @@ import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.lockstep.core.Lookahead;
+import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.command.MoveOrder;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
@@ -25,8 +25,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * Peeks at the next commands in the log buffer, so that the core can prefetch their data. On a busy or catching-up node
  * they already follow the current message in memory.
  * <p>
- * These commands may be uncommitted, partly written or left over from an older term. They only feed {@link Lookahead},
- * so no state or event depends on them. All reads stay within the buffer.
+ * These commands may be uncommitted, partly written or left over from an older term. They only feed
+ * {@link CommandPrefetcher}, so no state or event depends on them. All reads stay within the buffer.
  */
 final class LogLookahead
 {
@@ -34,10 +34,10 @@ final class LogLookahead
 
     private final CommandDecoder decoder = new CommandDecoder();
     private final OrderMessages messages = new OrderMessages();
-    private final Lookahead lookahead;
+    private final CommandPrefetcher lookahead;
     private long shownPosition;
 
-    LogLookahead(final Lookahead lookahead)
+    LogLookahead(final CommandPrefetcher lookahead)
     {
         this.lookahead = lookahead;
     }
@@ -74,7 +74,7 @@ final class LogLookahead
             return 0;
         }
         int at = offset;
-        for (int i = 0; i < Lookahead.MAX_COMMANDS; i++)
+        for (int i = 0; i < CommandPrefetcher.MAX_COMMANDS; i++)
         {
             // Read the length only once. It may change at any time, and the checked value must be the used one.
             final int length = frameLength(buffer, at);

@@ -4,7 +4,7 @@ import io.aeron.Image;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.StateRestore;
+import io.lockstep.core.StateRestorer;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.FeeTable;
@@ -78,7 +78,7 @@ final class SnapshotLoader implements FragmentHandler
     private final VerdictLogRecordDecoder verdictLogRecord = new VerdictLogRecordDecoder();
     private final SnapshotEndDecoder snapshotEnd = new SnapshotEndDecoder();
     private final RequestId requestId = new RequestId();
-    private final StateRestore restore;
+    private final StateRestorer restore;
     private final EventPublisher events;
     private final Verdict verdict = new Verdict();
     private final List<VerdictLog> verdictLogs;
@@ -346,7 +346,7 @@ final class SnapshotLoader implements FragmentHandler
         order.displayLots = Quantities.NULL_VALUE;
         order.expireTimeNs = Quantities.NULL_VALUE;
         order.holdAmount = 0;
-        restore.endedOrder(
+        restore.closedOrder(
             closedOrderRecord.cumLots(), closedOrderRecord.cumQuoteAmount(),
             OrderStatus.of(closedOrderRecord.orderStatusRaw()),
             CloseReason.of(closedOrderRecord.closeReasonRaw()));

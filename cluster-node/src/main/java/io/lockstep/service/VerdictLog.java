@@ -1,6 +1,6 @@
 package io.lockstep.service;
 
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Invariants;
 
@@ -30,8 +30,8 @@ final class VerdictLog
     private final int capacity;
     private final long retentionNs;
     /** Allocated on the first verdict, because many logs stay empty. */
-    private Memory records;
-    private Memory buckets;
+    private OffHeapMemory records;
+    private OffHeapMemory buckets;
     /** Positions start at 1, so that an empty bucket (0) points before the head. */
     private long head = 1;
     private long tail = 1;
@@ -66,8 +66,8 @@ final class VerdictLog
         Invariants.require(!isFull(), "room for a verdict was made");
         if (null == records)
         {
-            records = new Memory((long)capacity * RECORD_LENGTH);
-            buckets = new Memory((long)capacity * Long.BYTES).clear();
+            records = new OffHeapMemory((long)capacity * RECORD_LENGTH);
+            buckets = new OffHeapMemory((long)capacity * Long.BYTES).clear();
         }
         final long at = offset(tail);
         final long bucket = bucket(verdict.key);

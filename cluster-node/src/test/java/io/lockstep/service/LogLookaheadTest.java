@@ -2,7 +2,7 @@ package io.lockstep.service;
 
 import com.sun.management.ThreadMXBean;
 import io.aeron.logbuffer.Header;
-import io.lockstep.core.Lookahead;
+import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.sbe.common.Side;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +32,7 @@ class LogLookaheadTest
     void open()
     {
         service.startEmpty().setUp();
-        lookahead = new LogLookahead(service.core.lookahead());
+        lookahead = new LogLookahead(service.core.prefetcher());
         order = new byte[service.limit(1001, Side.SELL, 5_000_000, 10, "a")];
         service.buffer.getBytes(0, order);
     }
@@ -74,11 +74,11 @@ class LogLookaheadTest
     void shouldShowNoMoreThanTheCoreTakes()
     {
         final int length = term.append(order);
-        for (int i = 0; i < 2 * Lookahead.MAX_COMMANDS; i++)
+        for (int i = 0; i < 2 * CommandPrefetcher.MAX_COMMANDS; i++)
         {
             term.append(order);
         }
-        assertEquals((Lookahead.MAX_COMMANDS - 1) * length, lookahead.show(term.buffer, 0));
+        assertEquals((CommandPrefetcher.MAX_COMMANDS - 1) * length, lookahead.show(term.buffer, 0));
     }
 
     @Test
@@ -86,12 +86,12 @@ class LogLookaheadTest
     {
         term.append(order);
         final int end = term.append(order);
-        assertFalse(service.core.lookahead().isWorthwhile());
+        assertFalse(service.core.prefetcher().isWorthwhile());
         final Header header = new Header(0, 16, null).buffer(term.buffer);
         lookahead.onMessage(term.buffer, header);
         assertEquals(0, lookahead.shownPosition());
 
-        for (int i = 0; !service.core.lookahead().isWorthwhile(); i++)
+        for (int i = 0; !service.core.prefetcher().isWorthwhile(); i++)
         {
             assertTrue(i < 100_000, "orders rest");
             service.send(service.limit(1001, Side.SELL, 5_000_000, 10, "rest-" + i));
@@ -131,7 +131,7 @@ class LogLookaheadTest
     @Test
     void shouldAllocateNothing()
     {
-        for (int i = 0; i < Lookahead.MAX_COMMANDS; i++)
+        for (int i = 0; i < CommandPrefetcher.MAX_COMMANDS; i++)
         {
             term.append(order);
         }

@@ -1,7 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.ReferenceData;
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.RequestId;
@@ -29,7 +29,7 @@ public final class BookMemory
             "a record reference fits an int");
     }
 
-    private final Memory memory = new Memory(64 * 1024);
+    private final OffHeapMemory memory = new OffHeapMemory(64 * 1024);
     private final PriceLevels levels = new PriceLevels(memory);
     private final UBSCore ubs;
     private final ReferenceData referenceData;
@@ -60,7 +60,7 @@ public final class BookMemory
         return new Order(memory, ubs, referenceData);
     }
 
-    Memory records()
+    OffHeapMemory records()
     {
         return memory;
     }

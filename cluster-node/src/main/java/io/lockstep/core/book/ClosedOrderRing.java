@@ -1,7 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.ReferenceData;
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.ubs.UBSCore;
 
 import static io.lockstep.core.book.BookMemory.ORDER_UNITS;
@@ -22,7 +22,7 @@ public final class ClosedOrderRing
     public ClosedOrderRing(final int capacity, final UBSCore ubs, final ReferenceData referenceData)
     {
         // Few orders have an extension record, so those are packed densely after all main records.
-        view = new Order(new Memory(capacity * RECORD_BYTES), ubs, referenceData);
+        view = new Order(new OffHeapMemory(capacity * RECORD_BYTES), ubs, referenceData);
         this.capacity = capacity;
     }
 

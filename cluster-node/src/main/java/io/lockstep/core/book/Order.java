@@ -2,8 +2,8 @@ package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.ReferenceData;
-import io.lockstep.core.memory.Memory;
-import io.lockstep.core.memory.MemoryRecord;
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.memory.OffHeapRecord;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.OrderStatus;
@@ -26,7 +26,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * <p>
  * Prices are in ticks, quantities in lots, amounts in minor units.
  */
-public final class Order extends MemoryRecord
+public final class Order extends OffHeapRecord
 {
     /** The {@link #ref} that stands for no order. */
     public static final int NONE = 0;
@@ -86,7 +86,7 @@ public final class Order extends MemoryRecord
     private final Account account;
     private int ref;
 
-    Order(final Memory memory, final UBSCore ubs, final ReferenceData referenceData)
+    Order(final OffHeapMemory memory, final UBSCore ubs, final ReferenceData referenceData)
     {
         super(memory, LENGTH);
         this.referenceData = referenceData;

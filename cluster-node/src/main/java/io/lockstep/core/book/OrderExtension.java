@@ -1,6 +1,6 @@
 package io.lockstep.core.book;
 
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.RequestId;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -37,7 +37,7 @@ final class OrderExtension
             NULL_VALUE != draft.displayLots || NULL_VALUE != draft.expireTimeNs || 0 != draft.trailingBps;
     }
 
-    static RequestId getId(final Memory memory, final long offset, final long word0, final RequestId id)
+    static RequestId getId(final OffHeapMemory memory, final long offset, final long word0, final RequestId id)
     {
         return id.set(
             word0, memory.getLong(offset + ID_WORD_1), memory.getLong(offset + ID_WORD_2),
@@ -45,7 +45,7 @@ final class OrderExtension
     }
 
     static void put(
-        final Memory memory,
+        final OffHeapMemory memory,
         final long offset,
         final long quoteQuantity,
         final long stopTicks,
@@ -63,7 +63,7 @@ final class OrderExtension
         memory.putInt(offset + TRAILING_BPS, trailingBps);
     }
 
-    static void putId(final Memory memory, final long offset, final RequestId id)
+    static void putId(final OffHeapMemory memory, final long offset, final RequestId id)
     {
         memory.putLong(offset + ID_WORD_1, id.word1());
         memory.putLong(offset + ID_WORD_2, id.word2());

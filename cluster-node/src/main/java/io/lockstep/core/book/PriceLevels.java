@@ -1,7 +1,7 @@
 package io.lockstep.core.book;
 
-import io.lockstep.core.memory.Memory;
-import io.lockstep.core.memory.MemoryRecord;
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.memory.OffHeapRecord;
 
 /**
  * Reads and writes price levels. A level has the orders at one price, sorted by time. Its record takes 16 bytes.
@@ -14,7 +14,7 @@ final class PriceLevels
     private final Level view;
     private final Links neighbour;
 
-    PriceLevels(final Memory memory)
+    PriceLevels(final OffHeapMemory memory)
     {
         view = new Level(memory);
         neighbour = new Links(memory);
@@ -91,11 +91,11 @@ final class PriceLevels
     }
 
     /** The two links that order records and level records both begin with, so that one list can hold both. */
-    private static final class Links extends MemoryRecord
+    private static final class Links extends OffHeapRecord
     {
         private static final int LENGTH = 8;
 
-        Links(final Memory memory)
+        Links(final OffHeapMemory memory)
         {
             super(memory, LENGTH);
         }
@@ -127,12 +127,12 @@ final class PriceLevels
         }
     }
 
-    private static final class Level extends MemoryRecord
+    private static final class Level extends OffHeapRecord
     {
         private static final int VOLUME_LOTS = 8;
         private static final int LENGTH = 16;
 
-        Level(final Memory memory)
+        Level(final OffHeapMemory memory)
         {
             super(memory, LENGTH);
         }

@@ -1,6 +1,6 @@
 package io.lockstep.core.book;
 
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.Quantities;
 
 import java.util.Arrays;
@@ -23,7 +23,7 @@ final class TrailingStops
     private static final int YOUNGER = NUMBER + 12;
 
     private final boolean isSell;
-    private final Memory records;
+    private final OffHeapMemory records;
     private final Order order;
     private final Order neighbour;
     /** Trailing distances in basis points, ascending. The next arrays have the head and tail of each one's queue. */

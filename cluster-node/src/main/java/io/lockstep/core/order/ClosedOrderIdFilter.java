@@ -1,7 +1,7 @@
 package io.lockstep.core.order;
 
-import io.lockstep.core.memory.Memory;
-import io.lockstep.core.memory.MemoryRecord;
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.memory.OffHeapRecord;
 
 /**
  * A Bloom filter over the client order ids in the window of closed orders, together with the heads of their hash
@@ -31,7 +31,7 @@ final class ClosedOrderIdFilter
     ClosedOrderIdFilter(final int window, final int capacity)
     {
         final int groupCount = Math.max(1, capacity / (2 * CHAINS));
-        group = new Group(new Memory((long)groupCount * Group.LENGTH).clear());
+        group = new Group(new OffHeapMemory((long)groupCount * Group.LENGTH).clear());
         groupMask = groupCount - 1;
         idsPerFilter = window / (FILTERS - 1) + 1;
         leftInFilter = idsPerFilter;
@@ -102,12 +102,12 @@ final class ClosedOrderIdFilter
     }
 
     /** One cache line: four 64-bit Bloom filters, then the head of each hash chain. */
-    private static final class Group extends MemoryRecord
+    private static final class Group extends OffHeapRecord
     {
         private static final int LENGTH = 64;
         private static final int FIRST_CHAIN = FILTERS * Long.BYTES;
 
-        Group(final Memory memory)
+        Group(final OffHeapMemory memory)
         {
             super(memory, LENGTH);
         }

@@ -1,6 +1,6 @@
 package io.lockstep.core.order;
 
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Hashing64;
@@ -30,7 +30,7 @@ public final class OrderLists
     private static final int ID_HASH = 56;
     private static final int NEXT_FREE = 60;
 
-    private final Memory memory = new Memory(64 * LENGTH);
+    private final OffHeapMemory memory = new OffHeapMemory(64 * LENGTH);
     private final HashIndex byListId = new HashIndex(64);
     private final HashIndex byClientId = new HashIndex(64);
     private final RequestId clientListId = new RequestId();

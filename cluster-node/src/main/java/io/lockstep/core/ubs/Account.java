@@ -1,7 +1,7 @@
 package io.lockstep.core.ubs;
 
-import io.lockstep.core.memory.Memory;
-import io.lockstep.core.memory.MemoryRecord;
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.memory.OffHeapRecord;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
@@ -10,7 +10,7 @@ import io.lockstep.core.types.RequestId;
  * A flyweight over one account's off-heap record. {@link #at} moves it to another account. The record takes two cache
  * lines; the first has the fields that every order needs.
  */
-public final class Account extends MemoryRecord
+public final class Account extends OffHeapRecord
 {
     /** Sentinel order rate limit: the account uses the exchange-wide limit. */
     public static final int EXCHANGE_WIDE = -1;
@@ -44,7 +44,7 @@ public final class Account extends MemoryRecord
 
     private int accountIndex;
 
-    Account(final Memory memory)
+    Account(final OffHeapMemory memory)
     {
         super(memory, LENGTH);
     }

@@ -1,12 +1,12 @@
 package io.lockstep.core.ubs;
 
-import io.lockstep.core.memory.Memory;
-import io.lockstep.core.memory.MemoryRecord;
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.memory.OffHeapRecord;
 
 /**
  * A flyweight over one balance's off-heap record. {@link #at} moves it to another balance. Amounts are in minor units.
  */
-final class Balance extends MemoryRecord
+final class Balance extends OffHeapRecord
 {
     static final int LENGTH = 32;
 
@@ -15,7 +15,7 @@ final class Balance extends MemoryRecord
     private static final int VERSION = 16;
     private static final int OWNER_AND_NEXT = 24;
 
-    Balance(final Memory memory)
+    Balance(final OffHeapMemory memory)
     {
         super(memory, LENGTH);
     }

@@ -1,6 +1,6 @@
 package io.lockstep.core.ubs;
 
-import io.lockstep.core.memory.Memory;
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Hashing64;
@@ -37,8 +37,8 @@ public final class UBSCore
         Invariants.require(ExchangeLimits.MAX_BALANCES < 1 << Long.SIZE - 1 - OWNER_BITS, "a handle fits its bits");
     }
 
-    private final Memory accounts = new Memory(64L * Account.LENGTH);
-    private final Memory balances = new Memory(64L * Balance.LENGTH);
+    private final OffHeapMemory accounts = new OffHeapMemory(64L * Account.LENGTH);
+    private final OffHeapMemory balances = new OffHeapMemory(64L * Balance.LENGTH);
     private final HashIndex accountById = new HashIndex(128);
     private final HashIndex balanceByOwner = new HashIndex(128);
     private final long[] netDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];

@@ -2,7 +2,7 @@ package io.lockstep.core.property;
 
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.StateRestore;
+import io.lockstep.core.StateRestorer;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
@@ -18,9 +18,9 @@ import io.lockstep.core.ubs.Account;
 /** A snapshot without serialisation: restores one state machine's state into a new one. */
 public final class StateCopy implements StateVisitor
 {
-    private final StateRestore restore;
+    private final StateRestorer restore;
 
-    private StateCopy(final StateRestore restore)
+    private StateCopy(final StateRestorer restore)
     {
         this.restore = restore;
     }
@@ -33,7 +33,7 @@ public final class StateCopy implements StateVisitor
     public static ExchangeStateMachine of(final ExchangeStateMachine from, final ExchangeEvents events)
     {
         final ExchangeStateMachine to = new ExchangeStateMachine(events);
-        final StateRestore restore = to.restore();
+        final StateRestorer restore = to.restore();
         restore.counters(from.chainId(), from.nowNs(), from.nextOrderId(), from.nextTradeId());
         restore.featureLevel(from.featureLevel());
         from.visit(new StateCopy(restore));
@@ -111,7 +111,7 @@ public final class StateCopy implements StateVisitor
         draft.displayLots = Quantities.NULL_VALUE;
         draft.expireTimeNs = Quantities.NULL_VALUE;
         draft.holdAmount = 0;
-        restore.endedOrder(order.cumLots(), order.cumQuoteAmount(), order.status(), order.closeReason());
+        restore.closedOrder(order.cumLots(), order.cumQuoteAmount(), order.status(), order.closeReason());
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.lockstep.benchmarks.replay;
 
 import io.lockstep.core.CommandOutcome;
+import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.Lookahead;
 import io.lockstep.core.Trade;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.service.EncodedEvents;
@@ -127,12 +127,12 @@ final class CoreRun implements TimedRun
     @Override
     public void executeBatch(final int begin, final int end)
     {
-        for (int shown = begin; shown < end; shown += Lookahead.MAX_COMMANDS)
+        for (int shown = begin; shown < end; shown += CommandPrefetcher.MAX_COMMANDS)
         {
-            final int shownEnd = Math.min(end, shown + Lookahead.MAX_COMMANDS);
-            if (CoreMode.ONE_BY_ONE != mode && machine.lookahead().isWorthwhile())
+            final int shownEnd = Math.min(end, shown + CommandPrefetcher.MAX_COMMANDS);
+            if (CoreMode.ONE_BY_ONE != mode && machine.prefetcher().isWorthwhile())
             {
-                commands.show(shown, shownEnd, machine.lookahead());
+                commands.show(shown, shownEnd, machine.prefetcher());
             }
             for (int index = shown; index < shownEnd; index++)
             {

@@ -1,8 +1,8 @@
 package io.lockstep.benchmarks.replay;
 
 import io.lockstep.core.CommandOutcome;
+import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.Lookahead;
 import io.lockstep.core.command.AmendOrder;
 import io.lockstep.core.command.MoneyCommand;
 import io.lockstep.core.command.MoveOrder;
@@ -187,7 +187,7 @@ final class PreparedCommands
     }
 
     /** Prefetches for a range of upcoming commands. */
-    void show(final int begin, final int end, final Lookahead lookahead)
+    void show(final int begin, final int end, final CommandPrefetcher prefetcher)
     {
         for (int index = begin; index < end; index++)
         {
@@ -196,31 +196,31 @@ final class PreparedCommands
             {
                 case PLACE:
                     fill(place, at, index);
-                    lookahead.onNewOrder(place);
+                    prefetcher.onNewOrder(place);
                     break;
 
                 case CANCEL:
                 case AMEND:
                     fill(cancel, at);
-                    lookahead.onChange(cancel);
+                    prefetcher.onChange(cancel);
                     break;
 
                 case MOVE:
                     fill(cancel, at);
-                    lookahead.onMove(cancel, commands[at + PRICE]);
+                    prefetcher.onMove(cancel, commands[at + PRICE]);
                     break;
 
                 case REPLACE:
                     fill(replace.target, at);
                     fill(replace.replacement, at, index);
-                    lookahead.onReplace(replace);
+                    prefetcher.onReplace(replace);
                     break;
 
                 default:
                     break;
             }
         }
-        lookahead.read();
+        prefetcher.read();
     }
 
     private void fill(final PlaceOrder command, final int at, final int index)

@@ -4,7 +4,7 @@ import io.lockstep.core.types.Invariants;
 import org.agrona.UnsafeApi;
 
 /**
- * A flyweight over one record in a {@link Memory}. It holds the record's raw address, so reading a field is one
+ * A flyweight over one record in a {@link OffHeapMemory}. It holds the record's raw address, so reading a field is one
  * instruction.
  * <p>
  * Only {@link #moveTo} checks bounds: the record must start inside the block, which is padded by one record. A field
@@ -12,19 +12,19 @@ import org.agrona.UnsafeApi;
  * <p>
  * A flyweight stays registered as long as its block lives, so create it once and move it.
  */
-public abstract class MemoryRecord
+public abstract class OffHeapRecord
 {
     private static final int CACHE_LINE_LENGTH = 64;
 
-    protected final Memory memory;
+    protected final OffHeapMemory memory;
     private long address;
     private long start;
     /** Mask of the bits that are zero in every valid offset. */
     private long outside;
 
-    protected MemoryRecord(final Memory memory, final int length)
+    protected OffHeapRecord(final OffHeapMemory memory, final int length)
     {
-        Invariants.require(length <= Memory.ALIGNMENT, "a record fits in the padding after the block");
+        Invariants.require(length <= OffHeapMemory.ALIGNMENT, "a record fits in the padding after the block");
         this.memory = memory;
         memory.attach(this);
     }
@@ -40,7 +40,7 @@ public abstract class MemoryRecord
     /** Moves the flyweight to the record at this byte offset. */
     protected final void moveTo(final long offset)
     {
-        if (Memory.IS_CHECKED && (offset & outside) != 0)
+        if (OffHeapMemory.IS_CHECKED && (offset & outside) != 0)
         {
             memory.throwOutOfBounds(offset);
         }
@@ -68,7 +68,7 @@ public abstract class MemoryRecord
     }
 
     /** Copies the two cache lines of this record to the target's record. */
-    protected final void copyTo(final MemoryRecord target)
+    protected final void copyTo(final OffHeapRecord target)
     {
         copyLine(address, target.address);
         copyLine(address + CACHE_LINE_LENGTH, target.address + CACHE_LINE_LENGTH);

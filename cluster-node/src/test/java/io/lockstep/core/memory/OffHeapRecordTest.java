@@ -6,15 +6,15 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-class MemoryRecordTest
+class OffHeapRecordTest
 {
     private static final int LENGTH = 1024;
 
-    private final Memory memory = new Memory(LENGTH);
+    private final OffHeapMemory memory = new OffHeapMemory(LENGTH);
 
-    private static final class Word extends MemoryRecord
+    private static final class Word extends OffHeapRecord
     {
-        Word(final Memory memory)
+        Word(final OffHeapMemory memory)
         {
             super(memory, Long.BYTES);
         }

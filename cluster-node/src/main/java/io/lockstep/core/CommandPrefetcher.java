@@ -18,7 +18,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * Prefetching changes no state, so announced commands may be invalid, never arrive, or differ between nodes.
  * Single-threaded; allocates nothing.
  */
-public final class Lookahead
+public final class CommandPrefetcher
 {
     /** Maximum number of commands announced between two calls of {@link #read}. */
     public static final int MAX_COMMANDS = BookPrefetcher.MAX_COMMANDS;
@@ -38,7 +38,7 @@ public final class Lookahead
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
-    Lookahead(final ExchangeState state)
+    CommandPrefetcher(final ExchangeState state)
     {
         this.state = state;
         ubs = state.ubs;

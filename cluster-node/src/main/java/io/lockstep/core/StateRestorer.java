@@ -28,7 +28,7 @@ import java.util.Arrays;
  * the records; their parameters mean the same as there. An inconsistent snapshot throws
  * {@link io.lockstep.core.types.InvariantViolation}, and the node must stop.
  */
-public final class StateRestore
+public final class StateRestorer
 {
     private final ExchangeState state;
     private final UBSCore ubs;
@@ -44,7 +44,7 @@ public final class StateRestore
     private final LongArrayList openOrderIds = new LongArrayList();
     private final long[] expectedNetDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];
 
-    StateRestore(final ExchangeState state, final ExchangeStateMachine machine)
+    StateRestorer(final ExchangeState state, final ExchangeStateMachine machine)
     {
         this.state = state;
         this.machine = machine;
@@ -116,7 +116,7 @@ public final class StateRestore
 
     /**
      * Starts restoring an order. The caller sets the remaining fields of the returned draft, except the balance
-     * handles, then calls {@link #openOrder} or {@link #endedOrder}.
+     * handles, then calls {@link #openOrder} or {@link #closedOrder}.
      */
     public OrderDraft order(final long accountId, final int instrumentId, final RequestId clientOrderId)
     {
@@ -207,7 +207,7 @@ public final class StateRestore
     }
 
     /** Restores the drafted order as a closed order, with its final status. */
-    public void endedOrder(
+    public void closedOrder(
         final long cumLots, final long cumQuoteAmount, final OrderStatus status, final CloseReason reason)
     {
         requireKnownCodes();

@@ -14,7 +14,7 @@ import java.util.Arrays;
  * {@code agrona.disable.bounds.checks} is set. The block is freed when this object is garbage collected.
  * Single-threaded.
  */
-public final class Memory
+public final class OffHeapMemory
 {
     static final boolean IS_CHECKED = UnsafeBuffer.SHOULD_BOUNDS_CHECK;
     /** Two cache lines, because processors prefetch lines in pairs. No record is longer. */
@@ -29,13 +29,13 @@ public final class Memory
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Allocation allocation = new Allocation();
-    private MemoryRecord[] views = new MemoryRecord[4];
+    private OffHeapRecord[] views = new OffHeapRecord[4];
     private int viewCount;
     private long address;
     /** A power of two. */
     private long length;
 
-    public Memory(final long initialLength)
+    public OffHeapMemory(final long initialLength)
     {
         CLEANER.register(this, allocation);
         resize(initialLength);
@@ -73,7 +73,7 @@ public final class Memory
     }
 
     /** Registers a flyweight for the life of this block. It holds a raw address, which must be updated after growth. */
-    void attach(final MemoryRecord view)
+    void attach(final OffHeapRecord view)
     {
         if (viewCount == views.length)
         {
@@ -84,7 +84,7 @@ public final class Memory
     }
 
     /** Fills the whole block with zeros. */
-    public Memory clear()
+    public OffHeapMemory clear()
     {
         UnsafeApi.setMemory(address, length, (byte)0);
         return this;
@@ -128,14 +128,14 @@ public final class Memory
         UnsafeApi.putInt(address + offset, value);
     }
 
-    public void copyTo(final long from, final Memory target, final long to, final int bytes)
+    public void copyTo(final long from, final OffHeapMemory target, final long to, final int bytes)
     {
         check(from, bytes);
         target.check(to, bytes);
         UnsafeApi.copyMemory(address + from, target.address + to, bytes);
     }
 
-    /** Must not refer to its {@link Memory}, which then would never be garbage collected. */
+    /** Must not refer to its {@link OffHeapMemory}, which then would never be garbage collected. */
     private static final class Allocation implements Runnable
     {
         private long start;
