@@ -28,7 +28,7 @@ class OpenOrderIndexTest
     private final RequestId id = new RequestId();
     private long lastId;
 
-    private record Open(int place, String clientOrderId)
+    private record Open(int ref, String clientOrderId)
     {
     }
 
