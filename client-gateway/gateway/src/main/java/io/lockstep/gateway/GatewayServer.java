@@ -116,8 +116,8 @@ public final class GatewayServer implements AutoCloseable
             final GatewayMetrics metrics = new GatewayMetrics(configuration, agent, opened, gate.counts());
             final Supplier<String> metricsText = () -> metrics.text(webSockets.size());
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
-            gate.serve(new OverviewResource(
-                configuration.watchedProcesses(), metricsText, fileExecutor, epochMicros));
+            gate.addRoutes(new OverviewResource(
+                configuration.watchedProcesses(), metricsText, fileExecutor, epochMicros)::addTo);
             server = new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), configuration.eventLoops(),
                 configuration.connectionLimits(), gate, tls, webSockets);

@@ -21,6 +21,7 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.Properties;
 
+import static io.lockstep.gateway.http.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -37,7 +38,7 @@ class TlsTest
     {
         final KeyStore keys = selfSigned();
         final Router router = new Router();
-        router.open("GET", "/", (call) -> call.replyText(200, "secret"));
+        router.open("GET", "/", sync((call) -> call.replyText(200, "secret")));
         try (HttpServer server = new HttpServer(
             "127.0.0.1", 0, 1, 10, 1_024, new RequestGate(router, null, () -> 0),
             GatewayServer.tlsOf(new GatewayConfiguration(configuration(keys)))))

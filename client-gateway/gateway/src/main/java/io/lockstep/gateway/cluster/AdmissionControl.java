@@ -20,13 +20,13 @@ final class AdmissionControl
 
     private final AtomicIntegerArray byLane = new AtomicIntegerArray(LANES.length);
     private final AtomicIntegerArray byClient = new AtomicIntegerArray(LANES.length * CLIENT_SLOTS);
-    private final WaitingLine waitingLine;
+    private final WaitingLine concurrencyLimit;
     private final int maxInFlight;
 
-    AdmissionControl(final int maxInFlight, final WaitingLine waitingLine)
+    AdmissionControl(final int maxInFlight, final WaitingLine concurrencyLimit)
     {
         this.maxInFlight = maxInFlight;
-        this.waitingLine = waitingLine;
+        this.concurrencyLimit = concurrencyLimit;
     }
 
     /** The maximum number of requests in flight over all lanes. */
@@ -57,7 +57,7 @@ final class AdmissionControl
         final boolean isAdmitted = ofLane <= capacity && switch (lane)
         {
             case QUERY, CANCEL -> ofLane <= capacity - capacity / 4 || ofClient <= FEW_REQUESTS;
-            case TRADE -> request.isRead() || trading() <= waitingLine.limit();
+            case TRADE -> request.isRead() || trading() <= concurrencyLimit.limit();
             case ADMIN, HALT -> true;
         };
         if (!isAdmitted)

@@ -5,6 +5,7 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.TimeWindow;
 import io.lockstep.metrics.Histogram;
 import io.lockstep.projection.ReferenceData;
@@ -12,15 +13,16 @@ import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.NanoClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The single thread that owns the cluster session and the read model. Requests arrive through a bounded queue. Their
@@ -33,14 +35,13 @@ import java.util.function.LongSupplier;
  */
 public final class ClusterAgent implements Agent, ClusterPort
 {
-    private static final Logger LOGGER = LoggerFactory.getLogger(ClusterAgent.class);
     private static final int REQUEST_LIMIT = 64;
     private static final int LINK_POLL_LIMIT = 256;
     private static final long READ_BUDGET_NS = TimeUnit.MICROSECONDS.toNanos(100);
     /** How long a cancel or a halt waits under back pressure. Its recvWindow usually expires first. */
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long ADMIN_LINE = Long.MIN_VALUE;
-    private static final long HALT_LINE = Long.MIN_VALUE + 1;
+    private static final long ADMIN_ORDERING_KEY = Long.MIN_VALUE;
+    private static final long HALT_ORDERING_KEY = Long.MIN_VALUE + 1;
     private static final long ALIVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MAX_AGE_MS = 5_000;
     private static final String NO_ROOM = "the cluster takes no commands just now";
@@ -50,12 +51,12 @@ public final class ClusterAgent implements Agent, ClusterPort
     private final ManyToOneConcurrentArrayQueue<PendingRequest> queue;
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
     /** The ordering keys that met back pressure in this pass over {@link #unsent}. */
-    private final LongHashSet waitingLines = new LongHashSet();
+    private final LongHashSet blockedKeys = new LongHashSet();
     /** Reads that belong to an order or a cancel. They do not queue behind queries. */
     private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
     private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
     private final Histogram commandDurations = new Histogram();
-    private final WaitingLine waitingLine;
+    private final WaitingLine concurrencyLimit;
     private final AdmissionControl admission;
     private final long sendTimeoutNs;
     private final long readTimeoutNs;
@@ -84,8 +85,8 @@ public final class ClusterAgent implements Agent, ClusterPort
         final NanoClock clock,
         final LongSupplier epochMicros)
     {
-        this.waitingLine = new WaitingLine(maxInFlight, maxWaitNs);
-        this.admission = new AdmissionControl(maxInFlight, waitingLine);
+        this.concurrencyLimit = new WaitingLine(maxInFlight, maxWaitNs);
+        this.admission = new AdmissionControl(maxInFlight, concurrencyLimit);
         this.sendTimeoutNs = sendTimeoutNs;
         this.readTimeoutNs = readTimeoutNs;
         this.clock = clock;
@@ -181,7 +182,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     {
         isClosed = true;
         isConnected = false;
-        unsent.forEach(this::refuse);
+        unsent.forEach(this::abortUnsent);
         answers.abandon("the gateway is stopping");
         commandReads.forEach(this::timeOutRead);
         queryReads.forEach(this::timeOutRead);
@@ -193,28 +194,30 @@ public final class ClusterAgent implements Agent, ClusterPort
             }
             else
             {
-                refuse(request);
+                abortUnsent(request);
             }
         });
         link.close();
         feed.close();
     }
 
-    private void refuse(final PendingRequest request)
+    private void abortUnsent(final PendingRequest request)
     {
         finish(request, Outcome.of(Outcome.Kind.NOT_SENT, "the gateway is stopping"));
     }
 
     @Override
-    public boolean submit(
+    public CompletableFuture<Outcome> submit(
         final Requester requester,
         final ClusterCommand command,
         final RequestKey key,
         final long expiresAtUs,
-        final Consumer<Outcome> listener)
+        final Executor handOff)
     {
-        return isConnected &&
-            enqueue(PendingRequest.of(requester, command, key, listener, expiresAtUs, clock.nanoTime()));
+        final PendingRequest request =
+            PendingRequest.of(requester, command, key, new CompletableFuture<>(), expiresAtUs, clock.nanoTime());
+        admit(request, isConnected, handOff);
+        return request.result;
     }
 
     @Override
@@ -226,13 +229,20 @@ public final class ClusterAgent implements Agent, ClusterPort
     @Override
     public boolean isBusy()
     {
-        return admission.trading() >= waitingLine.limit();
+        return admission.trading() >= concurrencyLimit.limit();
     }
 
     @Override
-    public boolean read(final ModelQuery query)
+    public <T> CompletableFuture<T> read(
+        final Requester requester,
+        final Function<ReadModel, T> query,
+        final Supplier<T> fallback,
+        final Executor handOff)
     {
-        return feed.hasCaughtUp() && null == feed.fault() && enqueue(PendingRequest.of(query, clock.nanoTime()));
+        final ModelQuery<T> read = new ModelQuery<>(query, fallback, new CompletableFuture<>());
+        final boolean isReady = feed.hasCaughtUp() && null == feed.fault();
+        admit(PendingRequest.of(requester, read, clock.nanoTime()), isReady, handOff);
+        return read.result();
     }
 
     @Override
@@ -298,19 +308,41 @@ public final class ClusterAgent implements Agent, ClusterPort
         return ageMs > MAX_AGE_MS ? "the read model is " + ageMs + " ms behind" : null;
     }
 
-    private boolean enqueue(final PendingRequest request)
+    private void admit(final PendingRequest request, final boolean isReady, final Executor handOff)
     {
-        if (isClosed || !admission.tryAcquire(request))
+        if (isReady && !isClosed && admission.tryAcquire(request))
         {
-            return false;
+            handOff.execute(() -> enqueue(request));
         }
-        if (!queue.offer(request))
+        else
+        {
+            shed(request);
+        }
+    }
+
+    private void enqueue(final PendingRequest request)
+    {
+        if (!isClosed && queue.offer(request))
+        {
+            LockSupport.unpark(thread);
+        }
+        else
         {
             admission.release(request);
-            return false;
+            shed(request);
         }
-        LockSupport.unpark(thread);
-        return true;
+    }
+
+    private void shed(final PendingRequest request)
+    {
+        if (request.isRead())
+        {
+            request.query.runFallback();
+        }
+        else
+        {
+            request.result.completeExceptionally(status().busyError());
+        }
     }
 
     private int takeRequests(final long nowNs)
@@ -346,23 +378,23 @@ public final class ClusterAgent implements Agent, ClusterPort
         final int before = unsent.size();
         if (0 != before)
         {
-            waitingLines.clear();
-            unsent.removeIf((request) -> sendInTurn(request, nowNs));
+            blockedKeys.clear();
+            unsent.removeIf((request) -> sendInOrder(request, nowNs));
         }
         return before - unsent.size();
     }
 
-    private boolean sendInTurn(final PendingRequest request, final long nowNs)
+    private boolean sendInOrder(final PendingRequest request, final long nowNs)
     {
-        final long line = lineOf(request);
-        if (waitingLines.contains(line))
+        final long key = orderingKeyOf(request);
+        if (blockedKeys.contains(key))
         {
             return giveUpIfOverdue(request, nowNs);
         }
         final boolean isDone = send(request, nowNs);
         if (!isDone)
         {
-            waitingLines.add(line);
+            blockedKeys.add(key);
         }
         return isDone;
     }
@@ -371,13 +403,13 @@ public final class ClusterAgent implements Agent, ClusterPort
      * Commands with the same key are sent in order. The kill switch and the dead man's switch do not count towards the
      * account's order window, so they have a key of their own.
      */
-    private static long lineOf(final PendingRequest request)
+    private static long orderingKeyOf(final PendingRequest request)
     {
         final long accountId = request.command.accountId();
         return switch (request.requester.lane())
         {
-            case HALT -> HALT_LINE;
-            case ADMIN -> ADMIN_LINE;
+            case HALT -> HALT_ORDERING_KEY;
+            case ADMIN -> ADMIN_ORDERING_KEY;
             default -> request.command instanceof PlainCommand ? -accountId : accountId;
         };
     }
@@ -458,7 +490,7 @@ public final class ClusterAgent implements Agent, ClusterPort
             if (isReadable)
             {
                 admission.release(request);
-                guarded(() -> request.query.onModel(feed.model()));
+                request.query.run(feed.model());
             }
             else
             {
@@ -471,7 +503,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     private void timeOutRead(final PendingRequest request)
     {
         admission.release(request);
-        guarded(request.query::onTimeout);
+        request.query.runFallback();
     }
 
     private void finish(final PendingRequest request, final Outcome outcome)
@@ -481,22 +513,9 @@ public final class ClusterAgent implements Agent, ClusterPort
         if (Outcome.Kind.APPLIED == outcome.kind() || Outcome.Kind.REJECTED == outcome.kind())
         {
             commandDurations.record(durationNs);
-            waitingLine.onAnswer(durationNs, admission.trading(), clock.nanoTime());
+            concurrencyLimit.onAnswer(durationNs, admission.trading(), clock.nanoTime());
         }
         CommandLog.write(request.command, outcome, durationNs);
-        guarded(() -> request.listener.accept(outcome));
-    }
-
-    private static void guarded(final Runnable callback)
-    {
-        try
-        {
-            callback.run();
-        }
-        catch (final Throwable ex)
-        {
-            // Catch errors too: the requests behind this one must still be answered.
-            LOGGER.error("a request's callback failed", ex);
-        }
+        request.result.complete(outcome);
     }
 }

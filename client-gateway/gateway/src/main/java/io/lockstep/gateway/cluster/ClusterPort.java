@@ -2,25 +2,33 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.ReferenceData;
 
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** The request handlers' access to the cluster and the read model. Thread-safe and non-blocking. */
+/**
+ * The request handlers' access to the cluster and the read model. Thread-safe and non-blocking.
+ * <p>
+ * A request is admitted at once, and passed to the cluster agent's thread by a task given to {@code handOff}. Its
+ * future completes on that thread. A caller on another thread should delay the task until it has attached its stages,
+ * because a stage attached to a completed future runs on the attaching thread.
+ */
 public interface ClusterPort
 {
     /**
-     * Send a command in the lane of the request that it serves.
+     * Sends a command in the requester's lane.
      *
-     * @param requester   of the command.
-     * @param command     to send.
-     * @param key         its idempotency key; null for none.
-     * @param expiresAtUs microseconds since the epoch after which it must not be sent any more.
-     * @param listener    told the outcome once, on the cluster's thread.
-     * @return false when there is no session or the lane is full: nothing was sent and the listener is not called.
+     * @param key the idempotency key, or null for none.
+     * @param expiresAtUs the time since the epoch after which the command must not be sent.
+     * @return the outcome. Without a session or room in the lane, nothing is sent and the future has already failed
+     *     with {@link ClusterStatus#busyError()}.
      */
-    boolean submit(
-        Requester requester, ClusterCommand command, RequestKey key, long expiresAtUs, Consumer<Outcome> listener);
+    CompletableFuture<Outcome> submit(
+        Requester requester, ClusterCommand command, RequestKey key, long expiresAtUs, Executor handOff);
 
     /**
      * The client's timestamp on the request that cancelled an order. Call it only inside a read.
@@ -34,12 +42,15 @@ public interface ClusterPort
     }
 
     /**
-     * Read the model once it holds everything that any outcome up to now has told of.
+     * Reads the model once it includes every command that this gateway has acknowledged (read-your-writes).
      *
-     * @param query to run on the model's thread.
-     * @return false when there is no model yet or too much is under way: the query is not called.
+     * @param query runs on the agent's thread. It must copy any mutable part of the model that it returns.
+     * @param fallback runs instead: on the agent's thread at the timeout, or at once on the caller's thread if the
+     *     model is not ready or the lane is full.
+     * @return the result or the exception of the function that ran.
      */
-    boolean read(ModelQuery query);
+    <T> CompletableFuture<T> read(
+        Requester requester, Function<ReadModel, T> query, Supplier<T> fallback, Executor handOff);
 
     /**
      * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid

@@ -1,5 +1,8 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.ApiException;
+
 /**
  * The health of the cluster session and the read model.
  *
@@ -21,4 +24,9 @@ public record ClusterStatus(
     long versionGaps,
     long neededSeq)
 {
+    /** The error for a command that was not admitted. */
+    public ApiException busyError()
+    {
+        return ApiErrors.busy(null == notReady ? "too many requests under way" : notReady);
+    }
 }

@@ -2,26 +2,33 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.model.ReadModel;
 
-/** A question to the read model. Called on the model's thread, one of the two methods, once. */
-public interface ModelQuery
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** A pending read of the model. Exactly one of its two functions runs, and completes the future. */
+record ModelQuery<T>(Function<ReadModel, T> query, Supplier<T> fallback, CompletableFuture<T> result)
 {
-    /**
-     * The model holds everything that this gateway has told anybody.
-     *
-     * @param model to read; not to be kept.
-     */
-    void onModel(ReadModel model);
-
-    /** The model did not get there in time. */
-    void onTimeout();
-
-    /**
-     * The origin of the read.
-     *
-     * @return its lane and client.
-     */
-    default Requester requester()
+    void run(final ReadModel model)
     {
-        return Requester.ANONYMOUS;
+        complete(() -> query.apply(model));
+    }
+
+    void runFallback()
+    {
+        complete(fallback);
+    }
+
+    private void complete(final Supplier<T> function)
+    {
+        try
+        {
+            result.complete(function.get());
+        }
+        catch (final Throwable ex)
+        {
+            // Catch errors too: the agent must still answer the requests behind this one.
+            result.completeExceptionally(ex);
+        }
     }
 }

@@ -4,15 +4,15 @@ import io.lockstep.client.RequestKey;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 
 /** A command or a read in flight. Once dequeued, it is confined to the agent's thread. */
 final class PendingRequest
 {
     final Requester requester;
     final ClusterCommand command;
-    final Consumer<Outcome> listener;
-    final ModelQuery query;
+    final CompletableFuture<Outcome> result;
+    final ModelQuery<?> query;
     final long expiresAtUs;
     final long submittedNs;
     final List<FillReport> fills = new ArrayList<>(2);
@@ -38,14 +38,14 @@ final class PendingRequest
     private PendingRequest(
         final Requester requester,
         final ClusterCommand command,
-        final Consumer<Outcome> listener,
-        final ModelQuery query,
+        final CompletableFuture<Outcome> result,
+        final ModelQuery<?> query,
         final long expiresAtUs,
         final long submittedNs)
     {
         this.requester = requester;
         this.command = command;
-        this.listener = listener;
+        this.result = result;
         this.query = query;
         this.expiresAtUs = expiresAtUs;
         this.submittedNs = submittedNs;
@@ -55,18 +55,18 @@ final class PendingRequest
         final Requester requester,
         final ClusterCommand command,
         final RequestKey key,
-        final Consumer<Outcome> listener,
+        final CompletableFuture<Outcome> result,
         final long expiresAtUs,
         final long nowNs)
     {
-        final PendingRequest request = new PendingRequest(requester, command, listener, null, expiresAtUs, nowNs);
+        final PendingRequest request = new PendingRequest(requester, command, result, null, expiresAtUs, nowNs);
         request.key = key;
         return request;
     }
 
-    static PendingRequest of(final ModelQuery query, final long nowNs)
+    static PendingRequest of(final Requester requester, final ModelQuery<?> query, final long nowNs)
     {
-        return new PendingRequest(query.requester(), null, null, query, 0, nowNs);
+        return new PendingRequest(requester, null, null, query, 0, nowNs);
     }
 
     boolean isRead()

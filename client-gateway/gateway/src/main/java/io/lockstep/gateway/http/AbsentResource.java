@@ -4,6 +4,8 @@ import io.lockstep.gateway.security.Permission;
 
 import java.util.Map;
 
+import static io.lockstep.gateway.http.Router.sync;
+
 /**
  * Stub routes for Binance products that this exchange lacks, such as margin trading. Client libraries call them anyway
  * and expect an empty list. All parameters are ignored.
@@ -39,10 +41,11 @@ final class AbsentResource
     void addTo(final Router router)
     {
         UNSIGNED.forEach((path, answer) ->
-            router.unsigned("GET", SAPI + path, Permission.READ, (call) -> call.replyJson(answer)));
+            router.unsigned("GET", SAPI + path, Permission.READ, sync((call) -> call.replyJson(answer))));
         SIGNED.forEach((path, answer) ->
-            router.signed("GET", SAPI + path, Permission.READ, (call) -> call.replyJson(answer)));
-        router.signed("POST", SAPI + "asset/get-funding-asset", Permission.READ, (call) -> call.replyJson(NO_LIST));
-        router.signed("GET", "/api/v3/myAllocations", Permission.READ, (call) -> call.replyJson(NO_LIST));
+            router.signed("GET", SAPI + path, Permission.READ, sync((call) -> call.replyJson(answer))));
+        final Router.Handler emptyList = sync((call) -> call.replyJson(NO_LIST));
+        router.signed("POST", SAPI + "asset/get-funding-asset", Permission.READ, emptyList);
+        router.signed("GET", "/api/v3/myAllocations", Permission.READ, emptyList);
     }
 }

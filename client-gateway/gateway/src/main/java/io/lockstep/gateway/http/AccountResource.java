@@ -14,20 +14,24 @@ import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.AccountStatus;
 
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 
 /** The Binance routes for the balances, trades and fee rates of the API key's account. */
-final class AccountResource extends Resource
+final class AccountResource
 {
     private static final int DEFAULT_TRADES = 500;
     private static final int MAX_TRADES = 1_000;
     private static final long NO_ID = -1;
     private static final int PPM_PER_BPS = 100;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final HistoryPages history;
 
     AccountResource(final ClusterPort port, final HistoryPages history)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.history = history;
     }
 
@@ -38,13 +42,13 @@ final class AccountResource extends Resource
         router.signed("GET", "/api/v3/myTrades", Permission.READ, this::trades);
     }
 
-    private void account(final HttpCall call)
+    private CompletableFuture<Void> account(final HttpCall call)
     {
         final boolean omitZero = call.params().optionalBoolean("omitZeroBalances");
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
-            final AccountView account = accountOf(model, call);
+            final AccountView account = call.accountIn(model);
             final boolean isActive = AccountStatus.ACTIVE == account.status();
             final FeeRates rates = highestRates(model, account);
             final JsonText json = new JsonText().beginObject()
@@ -106,17 +110,18 @@ final class AccountResource extends Resource
     }
 
     /** The account's current fee rates: those of its fee group, or else the instrument's own. */
-    private void commission(final HttpCall call)
+    private CompletableFuture<Void> commission(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         call.params().requireAllRead();
-        read(call, (model) -> CommissionJson.ofMarket(instrument, model.fees(
-            accountOf(model, call), model.referenceData().instrument(instrument.instrumentId()))));
+        return cluster.read(call, (model) -> CommissionJson.ofMarket(instrument, model.fees(
+            call.accountIn(model), model.referenceData().instrument(instrument.instrumentId()))))
+            .thenAccept(call::reply);
     }
 
-    private void trades(final HttpCall call)
+    private CompletableFuture<Void> trades(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final long orderId = call.params().optionalId("orderId", HistoryQuery.ANY_ORDER);
         final TimeRange times = TimeRange.of(call.params());
         final long fromId = call.params().optionalId("fromId", NO_ID);
@@ -125,10 +130,10 @@ final class AccountResource extends Resource
         final HistoryQuery query = new HistoryQuery(
             instrument.instrumentId(), orderId, fromId, times.startNs(), times.endNs(), false,
             NO_ID != fromId || times.hasStart(), limit);
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
-            history.trades(call, model, accountOf(model, call), query, (trades) ->
+            history.trades(call, model, call.accountIn(model), query, (trades) ->
             {
                 final JsonText json = new JsonText().beginArray();
                 trades.forEach((fill) -> OrderJson.trade(call, json, fill, instrument, data));

@@ -16,15 +16,21 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
+import java.util.concurrent.CompletableFuture;
+
 /** The admin routes that change accounts, instruments, fees, order rate limits and balances. */
-final class AdminChangeResource extends Resource
+final class AdminChangeResource
 {
     private static final long MAX_ID = (1L << 53) - 1;
     private static final int EVERYWHERE = 0;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
     AdminChangeResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
     }
 
     void addTo(final Router router)
@@ -37,7 +43,7 @@ final class AdminChangeResource extends Resource
         router.signed("POST", "/api/v1/admin/balance-adjustments", Permission.ADMIN, this::adjustBalance);
     }
 
-    private void updateAccount(final HttpCall call)
+    private CompletableFuture<Void> updateAccount(final HttpCall call)
     {
         final Params params = call.params();
         final long accountId = params.mandatoryLong("accountId", 1, MAX_ID);
@@ -52,45 +58,50 @@ final class AdminChangeResource extends Resource
         params.requireAllRead();
         final AccountRequest request = new AccountRequest()
             .accountId(accountId).feeGroupId(feeGroupId).accountStatus(status).cancelOrders(cancelOrders);
-        submitChange(
-            call, new PlainCommand("UpdateAccount", accountId, true, (client) -> client.updateAccount(request)),
-            (outcome) -> AdminParams.applied(outcome)
+        final PlainCommand command =
+            new PlainCommand("UpdateAccount", accountId, true, (client) -> client.updateAccount(request));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("accountId", accountId)
                 .field("cancelledOrders", outcome.affectedOrders())
-                .endObject());
+                .endObject())
+            .thenAccept(call::reply);
     }
 
-    private void setInstrumentStatus(final HttpCall call)
+    private CompletableFuture<Void> setInstrumentStatus(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final InstrumentStatus status = AdminParams.mandatoryStatus(call.params());
         call.params().requireAllRead();
         final PlainCommand command = new PlainCommand(
             "SetInstrumentStatus", OrderState.NONE, true,
             (client) -> client.setInstrumentStatus(instrument.instrumentId(), status));
-        submitChange(
-            call, command,
-            (outcome) -> AdminParams.applied(outcome)
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("symbol", instrument.symbol())
                 .field("instrumentStatus", status.name())
                 .field("cancelledOrders", outcome.affectedOrders())
-                .endObject());
+                .endObject())
+            .thenAccept(call::reply);
     }
 
-    private void haltTrading(final HttpCall call)
+    private CompletableFuture<Void> haltTrading(final HttpCall call)
     {
         call.params().requireAllRead();
-        submitChange(
-            call, new PlainCommand("HaltTrading", OrderState.NONE, true, ExchangeCommands::haltTrading),
-            (outcome) -> AdminParams.applied(outcome).endObject());
+        final PlainCommand command =
+            new PlainCommand("HaltTrading", OrderState.NONE, true, ExchangeCommands::haltTrading);
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome).endObject())
+            .thenAccept(call::reply);
     }
 
     /** Without a symbol, sets the group's default for all instruments. Fee group 0 means the instrument's own rates. */
-    private void setFees(final HttpCall call)
+    private CompletableFuture<Void> setFees(final HttpCall call)
     {
         final Params params = call.params();
         final int feeGroupId = (int)params.optionalLong("feeGroupId", 0, Integer.MAX_VALUE, 0);
-        final Instrument instrument = 0 == feeGroupId ? mandatoryInstrument(call) : optionalInstrument(call);
+        final Instrument instrument =
+            0 == feeGroupId ? symbols.mandatoryInstrument(call) : symbols.optionalInstrument(call);
         final int makerFeePpm = AdminParams.makerFeePpm(params);
         final int takerFeePpm = AdminParams.takerFeePpm(params, makerFeePpm);
         params.requireAllRead();
@@ -99,18 +110,20 @@ final class AdminChangeResource extends Resource
             .instrumentId(null == instrument ? EVERYWHERE : instrument.instrumentId())
             .makerFeePpm(makerFeePpm)
             .takerFeePpm(takerFeePpm);
-        submitChange(
-            call, new PlainCommand("SetFees", OrderState.NONE, true, (client) -> client.setFees(fees)),
-            (outcome) -> AdminParams.applied(outcome)
+        final PlainCommand command =
+            new PlainCommand("SetFees", OrderState.NONE, true, (client) -> client.setFees(fees));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("feeGroupId", feeGroupId)
                 .field("symbol", null == instrument ? null : instrument.symbol())
                 .field("makerFeePpm", makerFeePpm)
                 .field("takerFeePpm", takerFeePpm)
-                .endObject());
+                .endObject())
+            .thenAccept(call::reply);
     }
 
     /** Without an account, sets the exchange-wide limits. For one account, an omitted limit falls back to those. */
-    private void setOrderRates(final HttpCall call)
+    private CompletableFuture<Void> setOrderRates(final HttpCall call)
     {
         final long accountId = call.params().optionalLong("accountId", 1, MAX_ID, ExchangeCommands.ALL_ACCOUNTS);
         final int ordersPer10Seconds = orderLimit(call.params(), accountId, "ordersPer10Seconds");
@@ -118,17 +131,19 @@ final class AdminChangeResource extends Resource
         call.params().requireAllRead();
         final PlainCommand command = new PlainCommand("SetOrderRates", accountId, true, (client) ->
             client.setOrderRates(accountId, ordersPer10Seconds, ordersPerDay));
-        submitChange(call, command, (outcome) ->
-        {
-            final JsonText json = AdminParams.applied(outcome);
-            if (ExchangeCommands.ALL_ACCOUNTS != accountId)
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
             {
-                json.field("accountId", accountId);
-            }
-            orderLimit(json, "ordersPer10Seconds", ordersPer10Seconds);
-            orderLimit(json, "ordersPerDay", ordersPerDay);
-            return json.endObject();
-        });
+                final JsonText json = AdminParams.applied(outcome);
+                if (ExchangeCommands.ALL_ACCOUNTS != accountId)
+                {
+                    json.field("accountId", accountId);
+                }
+                orderLimit(json, "ordersPer10Seconds", ordersPer10Seconds);
+                orderLimit(json, "ordersPerDay", ordersPerDay);
+                return json.endObject();
+            })
+            .thenAccept(call::reply);
     }
 
     private static int orderLimit(final Params params, final long accountId, final String name)
@@ -149,26 +164,25 @@ final class AdminChangeResource extends Resource
         }
     }
 
-    private void adjustBalance(final HttpCall call)
+    private CompletableFuture<Void> adjustBalance(final HttpCall call)
     {
         final Params params = call.params();
-        final String transferId = mandatoryRequestId(params, "transferId");
+        final String transferId = params.mandatoryRequestId("transferId");
         final long accountId = params.mandatoryLong("accountId", 1, MAX_ID);
-        final Asset asset = assetOf(call, "assetId", "asset");
+        final Asset asset = symbols.assetOf(call, "assetId", "asset");
         final long amount = params.mandatorySignedDecimal("amount", asset.scale());
         if (0 == amount)
         {
             throw ApiErrors.invalid("amount", "must not be 0");
         }
-        final String note = mandatoryRequestId(params, "note");
-        final long requestTimeNs = requestTimeNs(params, "requestTime");
+        final String note = params.mandatoryRequestId("note");
+        final long requestTimeNs = params.requestTimeNs("requestTime");
         params.requireAllRead();
         final MoveMoney command = new MoveMoney(
             "AdjustBalance", accountId, OrderState.NONE, asset.assetId(), Math.abs(amount), transferId, (client) ->
             client.adjustBalance(accountId, asset.assetId(), amount, transferId, note, requestTimeNs));
-        submitChange(
-            call, command,
-            (outcome) ->
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
             {
                 final JsonText json = AdminParams.applied(outcome)
                     .field("transferId", transferId)
@@ -182,6 +196,7 @@ final class AdminChangeResource extends Resource
                         .field("held", outcome.held(), asset.scale());
                 }
                 return json.endObject();
-            });
+            })
+            .thenAccept(call::reply);
     }
 }

@@ -11,8 +11,6 @@ import java.util.regex.Pattern;
 /** Parameter parsing and response fields that the admin routes share. Stateless. */
 final class AdminParams
 {
-    /** Asset ids range from 1 to this. */
-    static final int MAX_ASSETS = 4_096;
     /** The maximum number of decimals of assets, prices and quantities. */
     static final int MAX_SCALE = 18;
 

@@ -4,20 +4,20 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
-import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.FeatureLevel;
 
-import java.util.function.Function;
+import java.util.concurrent.CompletableFuture;
 
 /** The admin routes for genesis, the feature level and the state hash. */
-final class AdminResource extends Resource
+final class AdminResource
 {
+    private final ClusterFacade cluster;
+
     AdminResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
     }
 
     void addTo(final Router router)
@@ -27,7 +27,7 @@ final class AdminResource extends Resource
         router.signed("POST", "/api/v1/admin/state-hash", Permission.ADMIN, this::stateHash);
     }
 
-    private void genesis(final HttpCall call)
+    private CompletableFuture<Void> genesis(final HttpCall call)
     {
         final String text = call.params().mandatory("chainId");
         call.params().requireAllRead();
@@ -46,29 +46,35 @@ final class AdminResource extends Resource
         }
         final PlainCommand command = new PlainCommand(
             "Genesis", OrderState.NONE, true, (client) -> client.genesis(chainId));
-        submitChange(call, command, (outcome) ->
-            AdminParams.applied(outcome).field("chainId", Long.toUnsignedString(chainId)).endObject());
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+                AdminParams.applied(outcome).field("chainId", Long.toUnsignedString(chainId)).endObject())
+            .thenAccept(call::reply);
     }
 
-    private void setFeatureLevel(final HttpCall call)
+    private CompletableFuture<Void> setFeatureLevel(final HttpCall call)
     {
         final int featureLevel =
             (int)call.params().optionalLong("featureLevel", 0, FeatureLevel.LATEST, FeatureLevel.LATEST);
         call.params().requireAllRead();
         final PlainCommand command = new PlainCommand(
             "SetFeatureLevel", OrderState.NONE, false, (client) -> client.setFeatureLevel(featureLevel));
-        submitChange(call, command, (outcome) ->
-            AdminParams.applied(outcome).field("featureLevel", featureLevel).endObject());
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+                AdminParams.applied(outcome).field("featureLevel", featureLevel).endObject())
+            .thenAccept(call::reply);
     }
 
-    private void stateHash(final HttpCall call)
+    private CompletableFuture<Void> stateHash(final HttpCall call)
     {
         call.params().requireAllRead();
-        final Function<Outcome, JsonText> renderer = (outcome) -> AdminParams.applied(outcome)
-            .field("stateHash", Long.toUnsignedString(outcome.stateHash()))
-            .field("logPosition", outcome.logPosition())
-            .endObject();
-        submitChange(
-            call, new PlainCommand("StateHash", OrderState.NONE, false, ExchangeCommands::requestStateHash), renderer);
+        final PlainCommand command =
+            new PlainCommand("StateHash", OrderState.NONE, false, ExchangeCommands::requestStateHash);
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("stateHash", Long.toUnsignedString(outcome.stateHash()))
+                .field("logPosition", outcome.logPosition())
+                .endObject())
+            .thenAccept(call::reply);
     }
 }

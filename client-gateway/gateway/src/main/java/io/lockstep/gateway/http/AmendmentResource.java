@@ -16,17 +16,22 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The route that lists an order's quantity amendments. */
-final class AmendmentResource extends Resource
+final class AmendmentResource
 {
     private static final long MAX_ID = (1L << 53) - 1;
     private static final int DEFAULT_AMENDMENTS = 500;
     private static final int MAX_AMENDMENTS = 1_000;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
     AmendmentResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
     }
 
     void addTo(final Router router)
@@ -34,16 +39,16 @@ final class AmendmentResource extends Resource
         router.signed("GET", "/api/v3/order/amendments", Permission.READ, this::amendments);
     }
 
-    private void amendments(final HttpCall call)
+    private CompletableFuture<Void> amendments(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final long orderId = call.params().mandatoryLong("orderId", 1, MAX_ID);
         final long fromExecutionId = call.params().optionalId("fromExecutionId", 0);
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_AMENDMENTS, DEFAULT_AMENDMENTS);
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
-            requireKept(accountOf(model, call), instrument, orderId);
+            requireKept(call.accountIn(model), instrument, orderId);
             final OrderAmendments amendments = model.amendments();
             final long lastMissing = amendments.lastMissing(orderId);
             if (0 != lastMissing && fromExecutionId <= lastMissing)

@@ -24,25 +24,31 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
  * The legacy API's routes for orders, balances and history. Requests must be signed. The account is the API key's:
  * {@code user_id} is optional, and {@link RequestGate} rejects any other account.
  */
-final class AncestorResource extends Resource
+final class AncestorResource
 {
     private static final int DEFAULT_ROWS = 100;
     private static final int MAX_ROWS = 1_000;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final ClientOrderIds clientOrderIds;
     private final HistoryPages pages;
+    private final OrderPreconditions preconditions;
 
     AncestorResource(final ClusterPort port, final ClientOrderIds clientOrderIds, final HistoryPages pages)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.pages = pages;
         this.clientOrderIds = clientOrderIds;
+        this.preconditions = new OrderPreconditions(cluster);
     }
 
     void addTo(final Router router)
@@ -59,10 +65,10 @@ final class AncestorResource extends Resource
         router.ancestor("GET", "/api/v1/order/active", Permission.READ, this::active);
     }
 
-    private void place(final HttpCall call)
+    private CompletableFuture<Void> place(final HttpCall call)
     {
         final Params params = call.params();
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final Side side = isFirst(params, "side", "Buy", "Sell") ? Side.BUY : Side.SELL;
         final boolean isLimit = isFirst(params, "order_type", "Limit", "Market");
         // The legacy API requires a price on every order. A market order's price is validated and then ignored.
@@ -81,10 +87,12 @@ final class AncestorResource extends Resource
             .price(isLimit ? price : OrderState.NONE)
             .quantity(quantity)
             .clientOrderId(null == cid ? clientOrderIds.next() : cid);
-        submit(call, new NewOrder(order, 0, false), RejectTable.Request.COMMAND, AncestorResource::orderStatus);
+        return cluster.execute(call, new NewOrder(order, 0, false))
+            .thenApply(AncestorResource::orderStatus)
+            .thenAccept(call::reply);
     }
 
-    private void cancel(final HttpCall call)
+    private CompletableFuture<Void> cancel(final HttpCall call)
     {
         final Params params = call.params();
         final long orderId = params.optionalLong("order_id", 1, (1L << 53) - 1, OrderState.NONE);
@@ -94,43 +102,47 @@ final class AncestorResource extends Resource
             throw ApiErrors.mandatory("order_id");
         }
         params.requireAllRead();
-        // A legacy cancel names no symbol, so look the order up in the model.
-        readThen(call, (model) ->
-        {
-            final AccountView account = accountOf(model, call);
-            final OrderState order = OrderState.NONE == orderId ? account.order(cid) : account.order(orderId);
-            // For an unknown order any instrument will do: the command is sent only to fetch an earlier copy's verdict.
-            final CancelOrder command = null == order ? new CancelOrder(call.accountId(), 1, orderId, cid) :
-                new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null);
-            final Runnable send =
-                () -> submit(call, command, RejectTable.Request.CANCEL, AncestorResource::orderStatus);
-            try
-            {
-                if (null == order)
-                {
-                    throw RejectTable.errorOf(
-                        RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
-                        (OrderState.NONE == orderId ? "cid: " + cid : "order_id: " + orderId) +
-                        " is no order of this account, or one that ended long ago");
-                }
-                new OrderParams.OrderName(orderId, cid).requireNames(order, RejectTable.Request.CANCEL);
-            }
-            catch (final ApiException ex)
-            {
-                rejectUnlessApplied(call, command, () -> call.fail(ex), send);
-                return;
-            }
-            send.run();
-        });
+        final OrderName name = new OrderName(orderId, cid);
+        return cluster.read(call, (model) -> cancelTarget(call, model, name))
+            .thenCompose((target) -> null == target.violation() ?
+                cluster.execute(call, target.command()) :
+                preconditions.rejectUnlessApplied(call, target.command(), target.violation())
+                    .thenCompose((ignored) -> cluster.execute(call, target.command())))
+            .thenApply(AncestorResource::orderStatus)
+            .thenAccept(call::reply);
     }
 
-    private void balance(final HttpCall call)
+    /** A cancel command, and the reason to reject it or null. */
+    private record CancelTarget(CancelOrder command, ApiException violation)
+    {
+    }
+
+    /** A legacy cancel names no symbol, so the order is looked up in the model. */
+    private static CancelTarget cancelTarget(final HttpCall call, final ReadModel model, final OrderName name)
+    {
+        final OrderState order = name.find(call.accountIn(model));
+        if (null != order)
+        {
+            return new CancelTarget(
+                new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null),
+                OrderPreconditions.violation(order, name, CancelRestriction.NONE).orElse(null));
+        }
+        // Any instrument will do: this command is sent only to fetch the verdict of an earlier copy.
+        return new CancelTarget(
+            new CancelOrder(call.accountId(), 1, name.orderId(), name.clientOrderId()),
+            RejectTable.errorOf(
+                RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
+                (OrderState.NONE == name.orderId() ? "cid: " + name.clientOrderId() : "order_id: " + name.orderId()) +
+                " is no order of this account, or one that ended long ago"));
+    }
+
+    private CompletableFuture<Void> balance(final HttpCall call)
     {
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
-            call.replyList(List.copyOf(accountOf(model, call).balances()), (json, balance) ->
+            call.replyList(List.copyOf(call.accountIn(model).balances()), (json, balance) ->
             {
                 final Asset asset = data.asset(balance.assetId());
                 json.beginObject()
@@ -142,9 +154,9 @@ final class AncestorResource extends Resource
         });
     }
 
-    private void trades(final HttpCall call)
+    private CompletableFuture<Void> trades(final HttpCall call)
     {
-        list(call, (query) ->
+        return list(call, (query) ->
         {
             final ReferenceData data = query.model().referenceData();
             pages.trades(call, query.model(), query.account(), query.newest(), (trades) ->
@@ -157,18 +169,18 @@ final class AncestorResource extends Resource
         });
     }
 
-    private void history(final HttpCall call)
+    private CompletableFuture<Void> history(final HttpCall call)
     {
-        list(call, (query) ->
+        return list(call, (query) ->
         {
             final ReferenceData data = query.model().referenceData();
             pages.orders(call, query.model(), query.account(), query.newest(), (orders) -> reply(call, data, orders));
         });
     }
 
-    private void active(final HttpCall call)
+    private CompletableFuture<Void> active(final HttpCall call)
     {
-        list(call, (query) ->
+        return list(call, (query) ->
         {
             final List<OrderState> open = query.account().openOrders((order) ->
                 null == query.instrument() || query.instrument().instrumentId() == order.instrumentId());
@@ -188,12 +200,13 @@ final class AncestorResource extends Resource
         }
     }
 
-    private void list(final HttpCall call, final Consumer<ListQuery> reader)
+    private CompletableFuture<Void> list(final HttpCall call, final Consumer<ListQuery> reader)
     {
-        final Instrument instrument = optionalInstrument(call);
+        final Instrument instrument = symbols.optionalInstrument(call);
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_ROWS, DEFAULT_ROWS);
         call.params().requireAllRead();
-        readThen(call, (model) -> reader.accept(new ListQuery(model, accountOf(model, call), instrument, limit)));
+        return cluster.withModel(call, (model) ->
+            reader.accept(new ListQuery(model, call.accountIn(model), instrument, limit)));
     }
 
     private static void reply(final HttpCall call, final ReferenceData data, final List<OrderState> orders)

@@ -18,12 +18,16 @@ import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 
+import static io.lockstep.gateway.http.Router.sync;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** The admin routes that list, create, configure, rotate and revoke this gateway's API keys. */
-final class ApiKeyResource extends Resource
+final class ApiKeyResource
 {
     private static final String PATH = "/api/v1/admin/api-keys";
     private static final String STEP = "ChangeKey";
@@ -33,6 +37,7 @@ final class ApiKeyResource extends Resource
     private static final String ROUTE_SIGNATURE = "requireRouteSignature";
     private static final List<String> OPTIONS = List.of("addresses", ID_RULE, ROUTE_SIGNATURE);
 
+    private final ClusterFacade cluster;
     private final ApiKeyFile keys;
     private final Executor fileExecutor;
     private final KeyChangeLog changes = new KeyChangeLog();
@@ -49,18 +54,18 @@ final class ApiKeyResource extends Resource
 
     ApiKeyResource(final ClusterPort port, final ApiKeyFile keys, final Executor fileExecutor)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
         this.keys = keys;
         this.fileExecutor = fileExecutor;
     }
 
     void addTo(final Router router)
     {
-        router.signed("GET", PATH, Permission.ADMIN, this::list);
+        router.signed("GET", PATH, Permission.ADMIN, sync(this::list));
         router.signed("POST", PATH, Permission.ADMIN, once(this::create));
-        router.signed("PUT", PATH, Permission.ADMIN, once(this::configure));
-        router.signed("DELETE", PATH, Permission.ADMIN, once(this::revoke));
-        router.signed("POST", PATH + "/rotation", Permission.ADMIN, once(this::rotate));
+        router.signed("PUT", PATH, Permission.ADMIN, once(sync(this::configure)));
+        router.signed("DELETE", PATH, Permission.ADMIN, once(sync(this::revoke)));
+        router.signed("POST", PATH + "/rotation", Permission.ADMIN, once(sync(this::rotate)));
     }
 
     private void list(final HttpCall call)
@@ -73,7 +78,7 @@ final class ApiKeyResource extends Resource
         call.reply(json.endArray());
     }
 
-    private void create(final HttpCall call)
+    private CompletableFuture<Void> create(final HttpCall call)
     {
         final Params params = call.params();
         final long accountId = params.mandatoryLong("accountId", 0, MAX_ID);
@@ -89,7 +94,7 @@ final class ApiKeyResource extends Resource
         {
             throw ApiErrors.invalid("accountId", "READ and TRADE need an account");
         }
-        whenAccountExists(call, accountId, () -> change(call, () ->
+        return requireAccount(call, accountId).thenRun(() -> change(call, () ->
         {
             if (null == publicKey)
             {
@@ -105,37 +110,35 @@ final class ApiKeyResource extends Resource
     }
 
     /** A key created before its account would belong to whichever customer later gets that id. */
-    private void whenAccountExists(final HttpCall call, final long accountId, final Runnable next)
+    private CompletableFuture<Void> requireAccount(final HttpCall call, final long accountId)
     {
         if (ApiKey.NO_ACCOUNT == accountId)
         {
-            next.run();
-            return;
+            return completedFuture(null);
         }
-        readThen(call, (model) ->
-        {
-            if (null != model.account(accountId))
-            {
-                next.run();
-                return;
-            }
-            // Another session may just have created the account. A read after any reply of the cluster includes it.
-            submitThen(call, new QueryOrder(accountId, 1, 1, null), (outcome) ->
+        return cluster.read(call, (model) -> null != model.account(accountId))
+            .thenCompose((exists) -> exists ? completedFuture(null) : requireNewAccount(call, accountId));
+    }
+
+    /** Another session may just have created the account. A read after any reply of the cluster includes it. */
+    private CompletableFuture<Void> requireNewAccount(final HttpCall call, final long accountId)
+    {
+        return cluster.submit(call, new QueryOrder(accountId, 1, 1, null))
+            .thenCompose((outcome) ->
             {
                 if (Outcome.Kind.APPLIED != outcome.kind() && Outcome.Kind.REJECTED != outcome.kind())
                 {
                     throw ApiErrors.busy("the exchange has not said whether account " + accountId + " exists");
                 }
-                readThen(call, (current) ->
+                return cluster.read(call, (model) -> null != model.account(accountId));
+            })
+            .thenAccept((exists) ->
+            {
+                if (!exists)
                 {
-                    if (null == current.account(accountId))
-                    {
-                        throw ApiErrors.invalid("accountId", "no account has the id " + accountId);
-                    }
-                    next.run();
-                });
+                    throw ApiErrors.invalid("accountId", "no account has the id " + accountId);
+                }
             });
-        });
     }
 
     private void rotate(final HttpCall call)
@@ -220,13 +223,7 @@ final class ApiKeyResource extends Resource
 
     private Router.Handler once(final Router.Handler handler)
     {
-        return (call) ->
-        {
-            if (!answerCopy(call))
-            {
-                handler.handle(call);
-            }
-        };
+        return (call) -> answerCopy(call) ? completedFuture(null) : handler.handle(call);
     }
 
     /**

@@ -5,7 +5,7 @@ import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.json.JsonText;
 
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Handles {@code cancelReplace} in mode {@code ALLOW_FAILURE} with two commands: a cancel, and then a new order even if
@@ -51,46 +51,28 @@ final class CancelThenPlace
         }
     }
 
-    void handle(
+    CompletableFuture<Void> handle(
         final HttpCall call,
         final OrderResource.Cancellation old,
         final NewOrder order,
         final OrderJson.Detail detail)
     {
-        attempt(call, (part) -> orders.cancel(part, old), (cancelled) ->
+        return attempt(call, (part) -> orders.cancel(part, old)).thenCompose((cancelled) ->
         {
             if (cancelled.isWorthRepeating())
             {
-                call.fail(cancelled.error());
-                return;
+                throw cancelled.error();
             }
             // Every copy of the request gets the same verdict on its cancel, and so sends the same command next.
             final NewOrder next = new NewOrder(order.terms(), order.trailingDelta(), cancelled.isDone());
-            attempt(
-                call, (part) -> orders.place(part, old.instrument(), next, detail),
-                (placed) -> answer(call, cancelled, placed));
+            return attempt(call, (part) -> orders.place(part, old.instrument(), next, detail))
+                .thenAccept((placed) -> answer(call, cancelled, placed));
         });
     }
 
-    private static void attempt(final HttpCall call, final Consumer<HttpCall> command, final Consumer<Half> next)
+    private static CompletableFuture<Half> attempt(final HttpCall call, final Router.Handler command)
     {
-        final HttpCall part = call.part(0, new Params(), new HttpCall.ReplySink()
-        {
-            private ApiException error;
-
-            @Override
-            public void error(final ApiException reason)
-            {
-                error = reason;
-            }
-
-            @Override
-            public void send(final int httpStatus, final String contentType, final String body)
-            {
-                call.run(() -> next.accept(new Half(body, error)));
-            }
-        });
-        part.run(() -> command.accept(part));
+        return call.handlePart(0, command).thenApply((response) -> new Half(response.json(), response.error()));
     }
 
     private static void answer(final HttpCall call, final Half cancelled, final Half placed)

@@ -10,20 +10,24 @@ import io.lockstep.gateway.model.CandlePage;
 import io.lockstep.gateway.model.Candles;
 import io.lockstep.projection.Instrument;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** The candlestick (kline) routes. */
-final class CandleResource extends Resource
+final class CandleResource
 {
     private static final int DEFAULT_CANDLES = 500;
     private static final int MAX_CANDLES = 1_000;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final LongSupplier epochMicros;
 
     CandleResource(final ClusterPort port, final LongSupplier epochMicros)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.epochMicros = epochMicros;
     }
 
@@ -33,10 +37,10 @@ final class CandleResource extends Resource
         router.open("GET", "/api/v3/uiKlines", this::candles);
     }
 
-    private void candles(final HttpCall call)
+    private CompletableFuture<Void> candles(final HttpCall call)
     {
         final Params params = call.params();
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final CandleInterval interval = CandleInterval.of(params.mandatory("interval"));
         if (null == interval)
         {
@@ -51,7 +55,7 @@ final class CandleResource extends Resource
         final int limit = (int)Math.min(
             MAX_CANDLES, params.optionalLong("limit", 1, Integer.MAX_VALUE, DEFAULT_CANDLES));
         params.requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final Candles candles = model.book(instrument.instrumentId()).candles();
             final long latestMs =

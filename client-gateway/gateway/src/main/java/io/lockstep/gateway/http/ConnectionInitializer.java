@@ -22,23 +22,26 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
         .setMaxHeaderSize(MAX_HEADER_BYTES);
     private final OpenConnections connections;
     private final int maxBodyBytes;
-    private final RequestGate gate;
+    private final RequestDispatcher dispatcher;
     private final SslContext tls;
     private final ConnectionUpgrade upgrade;
 
     /** For plain HTTP, without WebSocket upgrades. */
     ConnectionInitializer(
-        final int maxConnections, final int maxBodyBytes, final RequestGate gate, final SslContext tls)
+        final int maxConnections, final int maxBodyBytes, final RequestDispatcher dispatcher, final SslContext tls)
     {
-        this(new ConnectionLimits(maxConnections, 0, maxBodyBytes), gate, tls, ConnectionUpgrade.NONE);
+        this(new ConnectionLimits(maxConnections, 0, maxBodyBytes), dispatcher, tls, ConnectionUpgrade.NONE);
     }
 
     ConnectionInitializer(
-        final ConnectionLimits limits, final RequestGate gate, final SslContext tls, final ConnectionUpgrade upgrade)
+        final ConnectionLimits limits,
+        final RequestDispatcher dispatcher,
+        final SslContext tls,
+        final ConnectionUpgrade upgrade)
     {
         this.connections = new OpenConnections(limits.total(), limits.perAddress());
         this.maxBodyBytes = limits.maxBodyBytes();
-        this.gate = gate;
+        this.dispatcher = dispatcher;
         this.tls = tls;
         this.upgrade = upgrade;
     }
@@ -50,7 +53,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
         {
             channel.pipeline().addLast(tls.newHandler(channel.alloc()));
         }
-        final RequestHandler requests = new RequestHandler(gate, connections);
+        final RequestHandler requests = new RequestHandler(dispatcher, connections);
         channel.pipeline()
             .addLast(new HttpRequestDecoder(decoder))
             .addLast(new HttpResponseEncoder())

@@ -15,8 +15,8 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * The core reports the creation of an identical entity as a duplicate. Below feature level 5, that entity may come from
  * this same request after a resend, so a duplicate does not prove that the request had no effect.
  */
-final class CreationResource extends Resource
+final class CreationResource
 {
     private static final long MAX_ID = (1L << 53) - 1;
     /**
@@ -36,9 +36,13 @@ final class CreationResource extends Resource
     private static final int MAX_PICKS = 8;
     private static final String EXCLUSIVE = "exclusive";
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
     CreationResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
     }
 
     void addTo(final Router router)
@@ -48,46 +52,47 @@ final class CreationResource extends Resource
         router.signed("POST", "/api/v1/admin/accounts", Permission.ADMIN, this::createAccount);
     }
 
-    private void createAsset(final HttpCall call)
+    private CompletableFuture<Void> createAsset(final HttpCall call)
     {
         final Params params = call.params();
-        final int assetId = (int)params.mandatoryLong("assetId", 1, AdminParams.MAX_ASSETS);
+        final int assetId = (int)params.mandatoryLong("assetId", 1, SymbolResolver.MAX_ASSETS);
         final String code = AdminParams.mandatoryCode(params, "code");
         final int scale = (int)params.mandatoryLong("scale", 0, AdminParams.MAX_SCALE);
         final boolean isExclusive = params.optionalBoolean(EXCLUSIVE);
         params.requireAllRead();
         final PlainCommand command = new PlainCommand(
             "CreateAsset", OrderState.NONE, true, (client) -> client.createAsset(assetId, scale, code));
-        create(call, command, isExclusive, "assetId: " + assetId,
-            (model) -> null != model.referenceData().asset(assetId),
-            (outcome) -> AdminParams.applied(outcome)
-            .field("assetId", assetId)
-            .field("code", code)
-            .field("scale", scale)
-            .endObject());
+        final Predicate<ReadModel> exists = (model) -> null != model.referenceData().asset(assetId);
+        return create(call, command, isExclusive, "assetId: " + assetId, exists)
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("assetId", assetId)
+                .field("code", code)
+                .field("scale", scale)
+                .endObject())
+            .thenAccept(call::reply);
     }
 
-    private void createInstrument(final HttpCall call)
+    private CompletableFuture<Void> createInstrument(final HttpCall call)
     {
         final InstrumentRequest instrument = InstrumentParams.read(
-            call.params(), assetOf(call, "baseAssetId", "baseAsset"), assetOf(call, "quoteAssetId", "quoteAsset"));
+            call.params(),
+            symbols.assetOf(call, "baseAssetId", "baseAsset"),
+            symbols.assetOf(call, "quoteAssetId", "quoteAsset"));
         final boolean isExclusive = call.params().optionalBoolean(EXCLUSIVE);
         call.params().requireAllRead();
         final int instrumentId = instrument.instrumentId();
         final String symbol = instrument.symbol().toString();
         final PlainCommand command = new PlainCommand(
             "CreateInstrument", OrderState.NONE, true, (client) -> client.createInstrument(instrument));
+        final Predicate<ReadModel> exists = (model) -> null != model.referenceData().instrument(instrumentId);
         // Read-your-writes: the model has every instrument that this gateway has acknowledged.
-        readThen(call, (known) ->
-        {
-            requireOwnName(instrument, known.referenceData().instrument(symbol));
-            create(call, command, isExclusive, "instrumentId: " + instrumentId,
-                (model) -> null != model.referenceData().instrument(instrumentId),
-                (outcome) -> AdminParams.applied(outcome)
+        return cluster.withModel(call, (model) -> requireOwnName(instrument, model.referenceData().instrument(symbol)))
+            .thenCompose((ignored) -> create(call, command, isExclusive, "instrumentId: " + instrumentId, exists))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("instrumentId", instrumentId)
                 .field("symbol", symbol)
-                .endObject());
-        });
+                .endObject())
+            .thenAccept(call::reply);
     }
 
     /** Clients write ADA_TUSD without the underscore, so an instrument named ADATUSD would receive its orders. */
@@ -101,7 +106,7 @@ final class CreationResource extends Resource
         }
     }
 
-    private void createAccount(final HttpCall call)
+    private CompletableFuture<Void> createAccount(final HttpCall call)
     {
         final Params params = call.params();
         // An empty id is a mistake, such as an unset shell variable, and must not create an account.
@@ -112,18 +117,18 @@ final class CreationResource extends Resource
         params.requireAllRead();
         if (isPicked)
         {
-            pickAccount(call, feeGroupId, 1);
-            return;
+            return pickAccount(call, feeGroupId, 1);
         }
-        create(call, accountCommand(accountId, feeGroupId), isExclusive, "accountId: " + accountId,
-            (model) -> null != model.account(accountId), (outcome) -> accountJson(outcome, accountId, feeGroupId));
+        final Predicate<ReadModel> exists = (model) -> null != model.account(accountId);
+        return create(call, accountCommand(accountId, feeGroupId), isExclusive, "accountId: " + accountId, exists)
+            .thenAccept((outcome) -> call.reply(accountJson(outcome, accountId, feeGroupId)));
     }
 
-    private void pickAccount(final HttpCall call, final int feeGroupId, final int pick)
+    private CompletableFuture<Void> pickAccount(final HttpCall call, final int feeGroupId, final int pick)
     {
         final long accountId = ThreadLocalRandom.current().nextLong(MIN_PICKED_ID, 10 * MIN_PICKED_ID);
-        final ClusterCommand command = accountCommand(accountId, feeGroupId).by(call.requestedBy(), call.reason());
-        submitThen(call, command, (outcome) ->
+        final ClusterCommand command = call.attributed(accountCommand(accountId, feeGroupId));
+        return cluster.submit(call, command).thenCompose((outcome) ->
         {
             if (outcome.isDuplicate() || RejectCode.ALREADY_EXISTS == outcome.reject())
             {
@@ -131,11 +136,10 @@ final class CreationResource extends Resource
                 {
                     throw ApiErrors.outcomeUnknown();
                 }
-                pickAccount(call, feeGroupId, pick + 1);
-                return;
+                return pickAccount(call, feeGroupId, pick + 1);
             }
-            whenApplied(call, command, RejectTable.Request.COMMAND, outcome,
-                (applied) -> call.reply(accountJson(applied, accountId, feeGroupId)));
+            return cluster.requireApplied(call, command, outcome)
+                .thenAccept((applied) -> call.reply(accountJson(applied, accountId, feeGroupId)));
         });
     }
 
@@ -150,34 +154,28 @@ final class CreationResource extends Resource
         return AdminParams.applied(outcome).field("accountId", accountId).field("feeGroupId", feeGroupId).endObject();
     }
 
-    private void create(
+    private CompletableFuture<Outcome> create(
         final HttpCall call,
         final PlainCommand command,
         final boolean isExclusive,
         final String id,
-        final Predicate<ReadModel> exists,
-        final Function<Outcome, JsonText> renderer)
+        final Predicate<ReadModel> exists)
     {
         if (!isExclusive)
         {
-            submitChange(call, command, renderer);
-            return;
+            return cluster.execute(call, call.attributed(command));
         }
-        readThen(call, (model) ->
-        {
-            // Send the command even if the entity exists: it has no effect, and a copy of the request gets the first
-            // verdict.
-            final boolean wasTaken = exists.test(model);
-            submitChange(call, command, (outcome) ->
+        // Send the command even if the entity exists: it has no effect, and a copy gets the first copy's verdict.
+        return cluster.read(call, exists::test).thenCompose((wasTaken) ->
+            cluster.execute(call, call.attributed(command)).thenApply((outcome) ->
             {
                 if (outcome.isRedundant())
                 {
                     throw !wasTaken ? creatorUnknown(id) :
                         RejectTable.errorOf(RejectCode.ALREADY_EXISTS, RejectTable.Request.COMMAND, id + " is taken");
                 }
-                return renderer.apply(outcome);
-            });
-        });
+                return outcome;
+            }));
     }
 
     /** Reports an unknown outcome, because a reject would deny an effect that the request may have had. */

@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
+import static io.lockstep.gateway.http.Router.sync;
+
 /** Serves the OpenAPI and AsyncAPI documents. */
 final class DocumentResource
 {
@@ -13,7 +15,7 @@ final class DocumentResource
         for (final String name : new String[]{"openapi.json", "asyncapi.json"})
         {
             final String document = read(name);
-            router.open("GET", '/' + name, (call) -> call.replyJson(document));
+            router.open("GET", '/' + name, sync((call) -> call.replyJson(document)));
         }
     }
 

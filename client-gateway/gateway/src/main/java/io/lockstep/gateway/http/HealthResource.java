@@ -4,36 +4,40 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.json.JsonText;
 
+import static io.lockstep.gateway.http.Router.sync;
+
 /** The liveness, readiness and status routes. */
-final class HealthResource extends Resource
+final class HealthResource
 {
+    private final ClusterFacade cluster;
+
     HealthResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
     }
 
     void addTo(final Router router)
     {
-        router.open("GET", "/livez", this::live);
-        router.open("GET", "/readyz", this::ready);
-        router.open("GET", "/status", this::status);
+        router.open("GET", "/livez", sync(this::live));
+        router.open("GET", "/readyz", sync(this::ready));
+        router.open("GET", "/status", sync(this::status));
     }
 
     private void live(final HttpCall call)
     {
-        final boolean isAlive = port().status().isAlive();
+        final boolean isAlive = cluster.status().isAlive();
         call.replyText(isAlive ? 200 : 503, isAlive ? "alive\n" : "the cluster thread is not running\n");
     }
 
     private void ready(final HttpCall call)
     {
-        final String notReady = port().status().notReady();
+        final String notReady = cluster.status().notReady();
         call.replyText(null == notReady ? 200 : 503, (null == notReady ? "ready" : notReady) + '\n');
     }
 
     private void status(final HttpCall call)
     {
-        final ClusterStatus status = port().status();
+        final ClusterStatus status = cluster.status();
         final JsonText json = new JsonText().beginObject().field("ready", null == status.notReady());
         if (null != status.notReady())
         {

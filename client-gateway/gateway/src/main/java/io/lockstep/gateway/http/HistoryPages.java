@@ -232,7 +232,7 @@ public final class HistoryPages
         final Predicate<MoneyMovement> filter,
         final Consumer<List<MoneyMovement>> reader)
     {
-        final AccountView account = Resource.accountOf(model, call);
+        final AccountView account = call.accountIn(model);
         final HistoryPage<MoneyMovement> page = account.money().movements(isDeposit, query, filter);
         if (page.isWhole())
         {
@@ -260,7 +260,7 @@ public final class HistoryPages
         final String clientOrderId,
         final Consumer<OrderState> reader)
     {
-        final AccountView account = Resource.accountOf(model, call);
+        final AccountView account = call.accountIn(model);
         final HistoryPage<OrderState> oldest = account.orders(new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, 0, 0, Long.MAX_VALUE, false, true, 1));
         final String unknown = "origClientOrderId: " + clientOrderId + " is no order of this account in " +
@@ -325,7 +325,7 @@ public final class HistoryPages
     void orderList(
         final HttpCall call,
         final ReadModel model,
-        final OrderParams.OrderName name,
+        final OrderName name,
         final Consumer<OrderListView> reader)
     {
         final boolean isById = OrderState.NONE != name.orderId();
@@ -355,7 +355,7 @@ public final class HistoryPages
     }
 
     /** The error for a list that matches neither the id, nor both ids if both were sent. */
-    static ApiException unknownList(final OrderParams.OrderName name, final String more)
+    static ApiException unknownList(final OrderName name, final String more)
     {
         return ApiErrors.badRequest(
             -2018, "Order list does not exist.",

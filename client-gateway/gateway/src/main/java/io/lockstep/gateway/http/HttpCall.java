@@ -2,16 +2,21 @@ package io.lockstep.gateway.http;
 
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.RejectTable;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.limits.FillLimits;
 import io.lockstep.gateway.limits.ReadTimeLimits;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.RejectCode;
+import org.agrona.collections.MutableReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +24,9 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
@@ -34,28 +42,11 @@ public final class HttpCall
     private static final String JSON = "application/json;charset=UTF-8";
     private static final String TEXT = "text/plain;charset=UTF-8";
 
-    /** Receives the finished response, on any thread. */
-    public interface ReplySink
-    {
-        void send(int httpStatus, String contentType, String body);
-
-        /** Adds a response header. Called before {@link #send}. */
-        default void header(final String name, final String value)
-        {
-            // Not every protocol has headers.
-        }
-
-        /** Receives the error that the response reports. Called before {@link #send}. */
-        default void error(final ApiException reason)
-        {
-            // A client needs only the response body.
-        }
-    }
-
     private final String method;
     private final String path;
     private final Params params;
     private final ReplySink sink;
+    private final DeferredHandOff handOff;
     private final AtomicBoolean isAnswered = new AtomicBoolean();
     private ErrorStyle errorStyle = ErrorStyle.DIALECT;
     private AnswerTimes answerTimes = AnswerTimes.MILLISECOND;
@@ -85,8 +76,42 @@ public final class HttpCall
         ANCESTOR
     }
 
+    /** The response to a sub-request. The error is null on success. */
+    record PartResponse(String json, ApiException error)
+    {
+    }
+
+    private static final class PartSink implements ReplySink
+    {
+        private final CompletableFuture<PartResponse> response = new CompletableFuture<>();
+        private ApiException error;
+
+        @Override
+        public void error(final ApiException reason)
+        {
+            error = reason;
+        }
+
+        @Override
+        public void send(final int httpStatus, final String contentType, final String body)
+        {
+            response.complete(new PartResponse(body, error));
+        }
+    }
+
     HttpCall(final String method, final String path, final Params params, final ReplySink sink)
     {
+        this(method, path, params, sink, new DeferredHandOff());
+    }
+
+    private HttpCall(
+        final String method,
+        final String path,
+        final Params params,
+        final ReplySink sink,
+        final DeferredHandOff handOff)
+    {
+        this.handOff = handOff;
         this.method = method;
         this.path = path;
         this.params = params;
@@ -94,12 +119,13 @@ public final class HttpCall
     }
 
     /**
-     * Creates a sub-request, such as one order of a batch. It shares the API key, and has its own parameters and
-     * response.
+     * Handles a sub-request, such as one order of a batch. It shares the API key, and has its own parameters and
+     * response. Its errors are part of that response, so the future never fails.
      */
-    HttpCall part(final int number, final Params ofPart, final ReplySink answer)
+    CompletableFuture<PartResponse> handlePart(final int number, final Router.Handler handler)
     {
-        final HttpCall part = new HttpCall(method, path, ofPart, answer);
+        final PartSink partSink = new PartSink();
+        final HttpCall part = new HttpCall(method, path, new Params(), partSink, handOff);
         part.partNumber = number;
         part.signedBytes = signedBytes;
         part.key = key;
@@ -108,7 +134,45 @@ public final class HttpCall
         part.answerTimes = answerTimes;
         part.fillLimits = fillLimits;
         part.admitted(requester, renderQueue, readTimeLimits);
-        return part;
+        part.start(handler);
+        return partSink.response;
+    }
+
+    /** Runs the route's handler. An exception from it or from any of its stages becomes the error response. */
+    void handle(final Router.Handler handler)
+    {
+        try
+        {
+            start(handler);
+        }
+        finally
+        {
+            handOff.release();
+        }
+    }
+
+    private void start(final Router.Handler handler)
+    {
+        run(() -> handler.handle(this).exceptionally(this::onStageFailed));
+    }
+
+    private Void onStageFailed(final Throwable error)
+    {
+        try
+        {
+            failWith(error instanceof CompletionException && null != error.getCause() ? error.getCause() : error);
+        }
+        catch (final Throwable ex)
+        {
+            // This is the last stage, so its future would swallow the exception.
+            LOGGER.error("{} {}: cannot send the error response", method, path, ex);
+        }
+        return null;
+    }
+
+    Executor handOff()
+    {
+        return handOff;
     }
 
     void limitFills(final FillLimits limits)
@@ -134,6 +198,17 @@ public final class HttpCall
     public long accountId()
     {
         return key.accountId();
+    }
+
+    /** The API key's account in the model. Throws if the exchange has no such account. */
+    AccountView accountIn(final ReadModel model)
+    {
+        final AccountView account = model.account(accountId());
+        if (null == account)
+        {
+            throw RejectTable.errorOf(RejectCode.UNKNOWN_ACCOUNT, RejectTable.Request.QUERY);
+        }
+        return account;
     }
 
     /** The request's API key; null on a public route. */
@@ -178,10 +253,16 @@ public final class HttpCall
         return requester;
     }
 
-    /** Runs work on the read model's thread, and charges a query's time to its client. */
-    void runRead(final Runnable work)
+    /** Runs a query on the read model's thread. In the query lane, its CPU time is charged to the client. */
+    <T> T metered(final Supplier<T> query)
     {
-        run(Requester.Lane.QUERY == requester.lane() ? () -> readTimeLimits.run(requester.clientId(), work) : work);
+        if (Requester.Lane.QUERY != requester.lane())
+        {
+            return query.get();
+        }
+        final MutableReference<T> result = new MutableReference<>();
+        readTimeLimits.run(requester.clientId(), () -> result.set(query.get()));
+        return result.get();
     }
 
     /**
@@ -197,7 +278,7 @@ public final class HttpCall
         }
     }
 
-    /** Run a renderer that replies. With many rows it runs on another thread, so it must not touch the model. */
+    /** Runs a renderer that replies. With many rows it runs on the render thread, so it must not touch the model. */
     void render(final int rows, final Runnable renderer)
     {
         if (rows <= RenderQueue.MAX_INLINE_ROWS)
@@ -277,17 +358,12 @@ public final class HttpCall
         reason = text;
     }
 
-    /** The client's reason for an admin change, or null. */
-    String reason()
-    {
-        return reason;
-    }
-
-    /** The API key, truncated to the field of the exchange's audit record. */
-    String requestedBy()
+    /** Attributes a change to this request's API key and reason. The key is truncated to fit the audit record. */
+    ClusterCommand attributed(final ClusterCommand.Change change)
     {
         final String name = key.key();
-        return name.substring(0, Math.min(name.length(), AttributedCommandEncoder.requestedByLength()));
+        final int length = Math.min(name.length(), AttributedCommandEncoder.requestedByLength());
+        return change.by(name.substring(0, length), reason);
     }
 
     boolean isLimitedToAddresses()
@@ -385,16 +461,22 @@ public final class HttpCall
         {
             work.run();
         }
-        catch (final ApiException ex)
-        {
-            fail(ex);
-        }
         catch (final Throwable ex)
         {
-            LOGGER.error("{} {} failed", method, path, ex);
-            fail(new ApiException(
-                500, -1000, "An unknown error occurred while processing the request.", "see the gateway's log", null));
+            failWith(ex);
         }
+    }
+
+    private void failWith(final Throwable cause)
+    {
+        if (cause instanceof ApiException error)
+        {
+            fail(error);
+            return;
+        }
+        LOGGER.error("{} {} failed", method, path, cause);
+        fail(new ApiException(
+            500, -1000, "An unknown error occurred while processing the request.", "see the gateway's log", null));
     }
 
     public void fail(final ApiException error)

@@ -45,11 +45,11 @@ public final class HttpServer implements AutoCloseable
         final int eventLoops,
         final int maxConnections,
         final int maxBodyBytes,
-        final RequestGate gate,
+        final RequestDispatcher dispatcher,
         final SslContext tls)
     {
         this(
-            hosts, port, eventLoops, new ConnectionLimits(maxConnections, 0, maxBodyBytes), gate, tls,
+            hosts, port, eventLoops, new ConnectionLimits(maxConnections, 0, maxBodyBytes), dispatcher, tls,
             ConnectionUpgrade.NONE);
     }
 
@@ -65,7 +65,7 @@ public final class HttpServer implements AutoCloseable
         final int port,
         final int eventLoops,
         final ConnectionLimits limits,
-        final RequestGate gate,
+        final RequestDispatcher dispatcher,
         final SslContext tls,
         final ConnectionUpgrade upgrade)
     {
@@ -85,7 +85,7 @@ public final class HttpServer implements AutoCloseable
                     .childOption(ChannelOption.RECVBUF_ALLOCATOR,
                         new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
                             .maxMessagesPerRead(1))
-                    .childHandler(new ConnectionInitializer(limits, gate, tls, upgrade)),
+                    .childHandler(new ConnectionInitializer(limits, dispatcher, tls, upgrade)),
                 addresses, port);
         }
         catch (final RuntimeException ex)

@@ -7,6 +7,8 @@ import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeys;
 import io.lockstep.gateway.security.Permission;
 
+import static io.lockstep.gateway.http.Router.sync;
+
 /** The routes for listen keys, with which older clients open their account's stream. */
 final class ListenKeyResource
 {
@@ -25,21 +27,21 @@ final class ListenKeyResource
 
     void addTo(final Router router)
     {
-        router.unsigned("POST", PATH, Permission.READ, (call) ->
+        router.unsigned("POST", PATH, Permission.READ, sync((call) ->
         {
             call.params().requireAllRead();
             call.reply(new JsonText().beginObject().field(NAME, open(call.key())).endObject());
-        });
-        router.unsigned("PUT", PATH, Permission.READ, (call) ->
+        }));
+        router.unsigned("PUT", PATH, Permission.READ, sync((call) ->
         {
             listenKeys.keepAlive(ownName(call));
             call.reply(new JsonText().beginObject().endObject());
-        });
-        router.unsigned("DELETE", PATH, Permission.READ, (call) ->
+        }));
+        router.unsigned("DELETE", PATH, Permission.READ, sync((call) ->
         {
             listenKeys.close(ownName(call));
             call.reply(new JsonText().beginObject().endObject());
-        });
+        }));
     }
 
     private String open(final ApiKey key)

@@ -8,39 +8,46 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
+import static io.lockstep.gateway.http.Router.sync;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** The routes for server time, exchange information, order book depth and order rate counts. */
-final class MarketResource extends Resource
+final class MarketResource
 {
     private static final int DEFAULT_DEPTH = 100;
     private static final int MAX_DEPTH = 5_000;
     private static final int MAX_ICEBERG_PARTS = 100;
     private static final Pattern PERMISSION = Pattern.compile("SPOT|MARGIN|LEVERAGED|TRD_GRP_[0-9]{3}");
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final DepthAnswers depthAnswers = new DepthAnswers();
     private final RequestMeter meter;
     private final LongSupplier epochMicros;
 
     MarketResource(final ClusterPort port, final RequestMeter meter, final LongSupplier epochMicros)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.meter = meter;
         this.epochMicros = epochMicros;
     }
 
     void addTo(final Router router)
     {
-        router.open("GET", "/api/v3/ping", this::ping);
-        router.open("GET", "/api/v3/time", this::time);
+        router.open("GET", "/api/v3/ping", sync(this::ping));
+        router.open("GET", "/api/v3/time", sync(this::time));
         router.open("GET", "/api/v3/exchangeInfo", this::exchangeInfo);
         router.open("GET", "/api/v3/depth", this::depth);
-        router.signed("GET", "/api/v3/rateLimit/order", Permission.READ, this::orderCounts);
+        router.signed("GET", "/api/v3/rateLimit/order", Permission.READ, sync(this::orderCounts));
         // Client libraries that also trade futures load all markets at once, and fail without these routes.
-        router.open("GET", "/fapi/v1/exchangeInfo", this::noFutures);
-        router.open("GET", "/dapi/v1/exchangeInfo", this::noFutures);
+        router.open("GET", "/fapi/v1/exchangeInfo", sync(this::noFutures));
+        router.open("GET", "/dapi/v1/exchangeInfo", sync(this::noFutures));
     }
 
     private void ping(final HttpCall call)
@@ -55,10 +62,10 @@ final class MarketResource extends Resource
         call.reply(serverTime(call, new JsonText().beginObject()).endObject());
     }
 
-    private void exchangeInfo(final HttpCall call)
+    private CompletableFuture<Void> exchangeInfo(final HttpCall call)
     {
         final Params params = call.params();
-        final InstrumentSelection selection = InstrumentSelection.of(params, this::instrumentOf);
+        final InstrumentSelection selection = InstrumentSelection.of(params, symbols::instrumentOf);
         final boolean areNamed = null != selection.named();
         if (areNamed && (null != selection.status() || params.has("permissions")))
         {
@@ -70,7 +77,7 @@ final class MarketResource extends Resource
         final boolean hasPermissionSets =
             !params.has("showPermissionSets") || params.optionalBoolean("showPermissionSets");
         params.requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
             call.render(isPermitted ? selection.size(data) : 0, () ->
@@ -207,22 +214,22 @@ final class MarketResource extends Resource
         json.endArray();
     }
 
-    private void depth(final HttpCall call)
+    private CompletableFuture<Void> depth(final HttpCall call)
     {
         call.params().mandatory("symbol");
-        final InstrumentSelection selection = InstrumentSelection.of(call.params(), this::instrumentOf);
+        final InstrumentSelection selection = InstrumentSelection.of(call.params(), symbols::instrumentOf);
         // As at Binance, a limit above the maximum is capped and not rejected.
         final int limit = (int)Math.min(
             MAX_DEPTH, call.params().optionalLong("limit", 1, Integer.MAX_VALUE, DEFAULT_DEPTH));
         call.params().requireAllRead();
         final String known =
-            port().isUpToDate() ? depthAnswers.find(selection.in(referenceData()).get(0), limit) : null;
+            cluster.isUpToDate() ? depthAnswers.find(selection.in(symbols.referenceData()).get(0), limit) : null;
         if (null != known)
         {
             call.replyJson(known);
-            return;
+            return completedFuture(null);
         }
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final Instrument instrument = selection.in(model.referenceData()).get(0);
             depthAnswers.reply(call, instrument, model.book(instrument.instrumentId()), limit);

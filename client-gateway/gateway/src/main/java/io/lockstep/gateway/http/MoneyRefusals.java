@@ -9,6 +9,8 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 /** Explains a rejected transfer by the limit that it broke and the offending value. Stateless. */
 final class MoneyRefusals
 {
@@ -42,7 +44,7 @@ final class MoneyRefusals
             case UNKNOWN_TRANSFER -> id + " names no withdrawal that account " + movement.accountId() + " holds";
             case WRONG_TRANSFER_STATE -> id + " names no withdrawal that can still be completed this way";
             case STALE_REQUEST -> "the request time may be seven days less a minute before the exchange's time " +
-                OrderJson.millis(outcome.clusterTimeNs()) + " at most, or a minute after it";
+                NANOSECONDS.toMillis(outcome.clusterTimeNs()) + " at most, or a minute after it";
             default -> null;
         };
     }

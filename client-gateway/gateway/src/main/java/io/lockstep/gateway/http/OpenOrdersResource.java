@@ -10,16 +10,21 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Lists an account's open orders by id, in full or in pages. A response is never truncated silently. */
-final class OpenOrdersResource extends Resource
+final class OpenOrdersResource
 {
     /** About 45 MB of JSON. */
     static final int MAX_ROWS = 100_000;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
     OpenOrdersResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
     }
 
     void addTo(final Router router)
@@ -34,16 +39,16 @@ final class OpenOrdersResource extends Resource
             count + " " + name + " are open, and an answer holds " + MAX_ROWS + "; " + remedy);
     }
 
-    private void openOrders(final HttpCall call)
+    private CompletableFuture<Void> openOrders(final HttpCall call)
     {
-        final Instrument instrument = optionalInstrument(call);
+        final Instrument instrument = symbols.optionalInstrument(call);
         final long fromOrderId = call.params().optionalId("fromOrderId", 0);
         final long limit = call.params().optionalLong("limit", 1, MAX_ROWS, Integer.MAX_VALUE);
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
-            final List<OrderState> open = accountOf(model, call).openOrders((order) ->
+            final List<OrderState> open = call.accountIn(model).openOrders((order) ->
                 order.orderId() >= fromOrderId &&
                 (null == instrument || order.instrumentId() == instrument.instrumentId()));
             final int rows = (int)Math.min(open.size(), limit);

@@ -6,27 +6,27 @@ import io.lockstep.gateway.json.JsonFields;
 import io.lockstep.gateway.security.Permission;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.BiConsumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The batch routes. Each order of a batch is handled and answered as if it had been sent alone. */
-final class OrderBatchResource extends Resource
+final class OrderBatchResource
 {
-    static final int MAX_ORDERS = 20;
+    private static final int MAX_ORDERS = RequestWeights.MAX_BATCH_ORDERS;
     private static final String ORDERS = "batchOrders";
     private static final String ORDER_IDS = "orderIdList";
     private static final String CLIENT_ORDER_IDS = "origClientOrderIdList";
 
+    private final SymbolResolver symbols;
     private final OrderResource orders;
     private final RequestMeter meter;
 
     OrderBatchResource(final ClusterPort port, final OrderResource orders, final RequestMeter meter)
     {
-        super(port);
+        this.symbols = new SymbolResolver(port);
         this.orders = orders;
         this.meter = meter;
     }
@@ -42,23 +42,23 @@ final class OrderBatchResource extends Resource
         List<T> read(String json) throws IOException;
     }
 
-    private void place(final HttpCall call)
+    private CompletableFuture<Void> place(final HttpCall call)
     {
         final List<List<JsonFields.Field>> batch = mandatoryList(
             call.params(), ORDERS, JsonFields::readObjects, "objects with the parameters of an order");
         call.params().requireAllRead();
         meter.countOrders(call, batch.size());
-        handleEach(call, batch, (part, fields) ->
+        return handleEach(call, batch, (part, fields) ->
         {
             fields.forEach((field) -> part.params().add(field.name(), field.values(), field.isList()));
-            orders.place(part);
+            return orders.place(part);
         });
     }
 
-    private void cancel(final HttpCall call)
+    private CompletableFuture<Void> cancel(final HttpCall call)
     {
         final Params params = call.params();
-        mandatoryInstrument(call);
+        symbols.mandatoryInstrument(call);
         final String symbol = params.mandatory("symbol");
         final boolean isById = params.has(ORDER_IDS);
         if (isById && params.has(CLIENT_ORDER_IDS))
@@ -72,34 +72,25 @@ final class OrderBatchResource extends Resource
         final List<String> batch = mandatoryList(
             params, isById ? ORDER_IDS : CLIENT_ORDER_IDS, JsonFields::readScalars, "ids");
         params.requireAllRead();
-        handleEach(call, batch, (part, id) ->
+        return handleEach(call, batch, (part, id) ->
         {
             part.params().add("symbol", symbol);
             part.params().add(isById ? "orderId" : "origClientOrderId", id);
-            orders.cancel(part);
+            return orders.cancel(part);
         });
     }
 
     /** Sends all commands without waiting for replies. The last reply completes the response, on its own thread. */
-    private static <T> void handleEach(
-        final HttpCall call, final List<T> batch, final BiConsumer<HttpCall, T> handler)
+    private static <T> CompletableFuture<Void> handleEach(
+        final HttpCall call, final List<T> batch, final BiFunction<HttpCall, T, CompletableFuture<Void>> handler)
     {
-        final AtomicReferenceArray<String> answers = new AtomicReferenceArray<>(batch.size());
-        final AtomicInteger missing = new AtomicInteger(batch.size());
-        for (int i = 0; i < batch.size(); i++)
+        final List<CompletableFuture<HttpCall.PartResponse>> parts = new ArrayList<>(batch.size());
+        for (final T element : batch)
         {
-            final int index = i;
-            final HttpCall part = call.part(index, new Params(), (httpStatus, contentType, json) ->
-            {
-                answers.set(index, json);
-                if (0 == missing.decrementAndGet())
-                {
-                    call.replyJson(IntStream.range(0, answers.length()).mapToObj(answers::get)
-                        .collect(Collectors.joining(",", "[", "]")));
-                }
-            });
-            part.run(() -> handler.accept(part, batch.get(index)));
+            parts.add(call.handlePart(parts.size(), (part) -> handler.apply(part, element)));
         }
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new)).thenRun(() -> call.replyJson(
+            parts.stream().map((part) -> part.join().json()).collect(Collectors.joining(",", "[", "]"))));
     }
 
     private static <T> List<T> mandatoryList(

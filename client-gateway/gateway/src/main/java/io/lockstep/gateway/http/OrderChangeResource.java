@@ -4,6 +4,7 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
 import io.lockstep.gateway.RejectTable;
+import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.AmendOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
@@ -13,6 +14,7 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.CancelCollector;
 import io.lockstep.gateway.model.OrderAmendment;
 import io.lockstep.gateway.model.OrderListView;
@@ -31,15 +33,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** The Binance routes that replace, amend or mass-cancel orders, and the dead man's switch. */
-final class OrderChangeResource extends Resource
+final class OrderChangeResource
 {
     /** The close reasons of a mass cancel. Orders that depend on a cancelled order are cancelled with it. */
     private static final Set<CloseReason> MASS_CANCELLED =
@@ -52,14 +55,21 @@ final class OrderChangeResource extends Resource
     private static final int REPLACE_FAILED = -2022;
     private static final int UNSUPPORTED_COMBINATION = -1014;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final OrderParams orderParams;
     private final CancelThenPlace cancelThenPlace;
+    private final OrderPreconditions preconditions;
+    private final FillLookup fillLookup;
 
     OrderChangeResource(final ClusterPort port, final OrderParams orderParams, final OrderResource orders)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.orderParams = orderParams;
         this.cancelThenPlace = new CancelThenPlace(orders);
+        this.preconditions = new OrderPreconditions(cluster);
+        this.fillLookup = new FillLookup(cluster);
     }
 
     void addTo(final Router router)
@@ -78,7 +88,7 @@ final class OrderChangeResource extends Resource
             return cancel.instrument();
         }
 
-        OrderParams.OrderName old()
+        OrderName old()
         {
             return cancel.name();
         }
@@ -89,10 +99,10 @@ final class OrderChangeResource extends Resource
         }
     }
 
-    private void cancelReplace(final HttpCall call)
+    private CompletableFuture<Void> cancelReplace(final HttpCall call)
     {
         final Params params = call.params();
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final boolean isOneCommand = isOneCommand(params.mandatory("cancelReplaceMode"));
         final OrderResource.Cancellation cancel = new OrderResource.Cancellation(
             instrument,
@@ -105,14 +115,11 @@ final class OrderChangeResource extends Resource
             requireReplacement(order.terms());
             final Replacement wanted = new Replacement(cancel, order, OrderParams.detail(params, OrderType.LIMIT));
             params.requireAllRead();
-            replaceOnItsSide(call, wanted);
+            return checkAndReplace(call, wanted);
         }
-        else
-        {
-            final OrderJson.Detail detail = OrderParams.detail(params, order.terms().orderType());
-            params.requireAllRead();
-            cancelThenPlace.handle(call, cancel, order, detail);
-        }
+        final OrderJson.Detail detail = OrderParams.detail(params, order.terms().orderType());
+        params.requireAllRead();
+        return cancelThenPlace.handle(call, cancel, order, detail);
     }
 
     private static boolean isOneCommand(final String mode)
@@ -125,25 +132,31 @@ final class OrderChangeResource extends Resource
         };
     }
 
-    private void replaceOnItsSide(final HttpCall call, final Replacement wanted)
+    private CompletableFuture<Void> checkAndReplace(final HttpCall call, final Replacement wanted)
     {
-        // The cluster's command has no side: the new order inherits the old one's. So a different side is rejected
-        // here.
-        readThen(call, (model) ->
+        return cluster.read(call, (model) -> changesSide(wanted, call.accountIn(model))).thenCompose((changesSide) ->
         {
-            final OrderState old = wanted.old().find(accountOf(model, call));
-            final Runnable send = () -> replace(call, wanted);
-            if (null != old && old.side() != wanted.order().terms().side())
+            if (changesSide)
             {
                 final ApiException error =
                     unsupported("side: a replacement is on the side of the order that it replaces");
-                rejectUnlessApplied(call, wanted.command(), () -> call.fail(error), send);
-                return;
+                return preconditions.rejectUnlessApplied(call, wanted.command(), error)
+                    .thenCompose((ignored) -> replace(call, wanted));
             }
-            requireOrder(
-                call, wanted.command(), wanted.instrument().instrumentId(), wanted.old(), wanted.cancel().restriction(),
-                (error) -> failed(call, error, true), send);
+            final int instrumentId = wanted.instrument().instrumentId();
+            return preconditions
+                .check(call, wanted.command(), instrumentId, wanted.old(), wanted.cancel().restriction())
+                .thenCompose((violation) -> violation.isEmpty() ?
+                    replace(call, wanted) :
+                    completedFuture(violation.get()).thenAccept((error) -> failed(call, error, true)));
         });
+    }
+
+    /** The cluster's command has no side: the new order inherits the old one's. So the gateway rejects a change. */
+    private static boolean changesSide(final Replacement wanted, final AccountView account)
+    {
+        final OrderState old = wanted.old().find(account);
+        return null != old && old.side() != wanted.order().terms().side();
     }
 
     private static void requireReplacement(final OrderRequest order)
@@ -167,34 +180,22 @@ final class OrderChangeResource extends Resource
         return ApiErrors.badRequest(UNSUPPORTED_COMBINATION, "Unsupported order combination.", detail);
     }
 
-    private void replace(final HttpCall call, final Replacement wanted)
+    private CompletableFuture<Void> replace(final HttpCall call, final Replacement wanted)
     {
-        submitThen(
-            call, wanted.command(),
-            (outcome) ->
-            {
-                if (Outcome.Kind.REJECTED == outcome.kind())
-                {
-                    rejected(call, wanted, outcome);
-                }
-                else
-                {
-                    requireApplied(outcome, RejectTable.Request.COMMAND);
-                    replaced(call, wanted, outcome);
-                }
-            });
+        return cluster.submit(call, wanted.command()).thenCompose((outcome) ->
+            ClusterFacade.isRejected(outcome) ? rejected(call, wanted, outcome) : replaced(call, wanted, outcome));
     }
 
-    private void rejected(final HttpCall call, final Replacement wanted, final Outcome outcome)
+    private CompletableFuture<Void> rejected(final HttpCall call, final Replacement wanted, final Outcome outcome)
     {
         final boolean isOldOrder = switch (outcome.reject())
         {
             case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED, INVALID_COMBINATION -> true;
             default -> false;
         };
-        explain(
-            call, isOldOrder ? wanted.command() : wanted.order(), outcome, RejectTable.Request.COMMAND,
-            (error) -> failed(call, error, isOldOrder));
+        final ClusterCommand cause = isOldOrder ? wanted.command() : wanted.order();
+        return cluster.explain(call, cause, outcome, RejectTable.Request.COMMAND)
+            .thenAccept((error) -> failed(call, error, isOldOrder));
     }
 
     /** A reject leaves the old order unchanged. Binance's format reports which half of the replacement failed. */
@@ -240,18 +241,14 @@ final class OrderChangeResource extends Resource
     }
 
     /** The outcome describes the new order. The old one is read from the model, if that is available in time. */
-    private void replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
+    private CompletableFuture<Void> replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
     {
-        withFills(call, wanted.detail(), outcome, (fills) ->
-        {
-            final Consumer<OrderState> reply = (old) -> call.render(
-                OrderJson.rows(wanted.detail(), fills), () -> call.reply(replaced(call, wanted, outcome, old, fills)));
-            readThenOr(
-                call,
-                (model) -> reply.accept(
-                    OrderView.snapshotOf(accountOf(model, call).replacedBy(outcome.order().orderId()))),
-                () -> reply.accept(null));
-        });
+        final long orderId = outcome.order().orderId();
+        return fillLookup.withFills(call, wanted.detail(), outcome).thenCompose((placed) -> cluster
+            .readOrElse(call, (model) -> OrderView.snapshotOf(call.accountIn(model).replacedBy(orderId)), () -> null)
+            .thenAccept((old) -> call.render(
+                OrderJson.rows(wanted.detail(), placed.fills()),
+                () -> call.reply(replaced(call, wanted, outcome, old, placed.fills())))));
     }
 
     private JsonText replaced(
@@ -284,35 +281,36 @@ final class OrderChangeResource extends Resource
             OrderJson.cancelled(call, json, old, outcome, wanted.instrument(), wanted.cancel().cancelId());
         }
         json.name("newOrderResponse");
-        OrderJson.placed(call, json, outcome, fills, wanted.instrument(), wanted.detail(), referenceData());
+        OrderJson.placed(call, json, outcome, fills, wanted.instrument(), wanted.detail(), symbols.referenceData());
         return json.endObject();
     }
 
-    private void amend(final HttpCall call)
+    private CompletableFuture<Void> amend(final HttpCall call)
     {
         final Params params = call.params();
-        final Instrument instrument = mandatoryInstrument(call);
-        final OrderParams.OrderName name = OrderParams.orderName(params, "orderId", "origClientOrderId");
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final OrderName name = OrderParams.orderName(params, "orderId", "origClientOrderId");
         final long quantity = OrderParams.quantity(params, "newQty", instrument);
         final String newClientOrderId = params.optionalRequestId("newClientOrderId");
         params.requireAllRead();
         if (null == newClientOrderId || null != name.clientOrderId())
         {
-            amend(call, instrument, name, quantity, newClientOrderId, name.clientOrderId());
-            return;
+            return amend(call, instrument, name, quantity, newClientOrderId, name.clientOrderId());
         }
         // The response includes the old client order id, so look it up first.
-        readThen(call, (model) ->
-        {
-            final OrderState old = name.find(accountOf(model, call));
-            amend(call, instrument, name, quantity, newClientOrderId, null == old ? null : old.clientOrderId());
-        });
+        return cluster.read(call, (model) -> clientOrderIdOf(name.find(call.accountIn(model))))
+            .thenCompose((oldId) -> amend(call, instrument, name, quantity, newClientOrderId, oldId));
     }
 
-    private void amend(
+    private static String clientOrderIdOf(final OrderState order)
+    {
+        return null == order ? null : order.clientOrderId();
+    }
+
+    private CompletableFuture<Void> amend(
         final HttpCall call,
         final Instrument instrument,
-        final OrderParams.OrderName name,
+        final OrderName name,
         final long quantity,
         final String newClientOrderId,
         final String oldClientOrderId)
@@ -320,73 +318,85 @@ final class OrderChangeResource extends Resource
         final AmendOrder command = new AmendOrder(
             call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId(), quantity,
             Objects.equals(newClientOrderId, oldClientOrderId) ? null : newClientOrderId);
-        requireOrder(
-            call, command, instrument.instrumentId(), name, CancelRestriction.NONE, call::fail,
-            () -> submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
-            {
-                final Runnable asAnswered =
-                    () -> call.reply(OrderJson.amended(call, outcome, instrument, oldClientOrderId));
-                if (outcome.isDuplicate())
-                {
-                    readThenOr(call, (model) -> amendmentOf(outcome, quantity, model).ifPresentOrElse(
-                        (first) -> call.reply(OrderJson.amended(
-                            call, Outcome.ofOrder(outcome.order(), List.of(), first.eventSeq(), first.timeNs(), true),
-                            instrument, first.oldClientOrderId())),
-                        asAnswered), () -> call.fail(ApiErrors.outcomeUnknown()));
-                }
-                else
-                {
-                    asAnswered.run();
-                }
-            }));
+        return preconditions.require(call, command, instrument.instrumentId(), name, CancelRestriction.NONE)
+            .thenCompose((ignored) -> cluster.execute(call, command))
+            .thenCompose((outcome) -> outcome.isDuplicate() ?
+                cluster.readOrElse(
+                    call,
+                    (model) -> amendedBefore(call, model, outcome, instrument, quantity, oldClientOrderId),
+                    ClusterFacade::outcomeUnknown) :
+                completedFuture(OrderJson.amended(call, outcome, instrument, oldClientOrderId)))
+            .thenAccept(call::reply);
     }
 
     /** A retry, and each copy of it, is answered with the amendment that gave the order this quantity. */
-    private static Optional<OrderAmendment> amendmentOf(
-        final Outcome repeat, final long quantity, final ReadModel model)
+    private static JsonText amendedBefore(
+        final HttpCall call,
+        final ReadModel model,
+        final Outcome retry,
+        final Instrument instrument,
+        final long quantity,
+        final String oldClientOrderId)
     {
-        return model.amendments().of(repeat.order().orderId(), 0, Integer.MAX_VALUE).stream()
-            .filter((amendment) -> quantity == amendment.quantity()).findFirst();
+        for (final OrderAmendment first : model.amendments().of(retry.order().orderId(), 0, Integer.MAX_VALUE))
+        {
+            if (quantity == first.quantity())
+            {
+                final Outcome original =
+                    Outcome.ofOrder(retry.order(), List.of(), first.eventSeq(), first.timeNs(), true);
+                return OrderJson.amended(call, original, instrument, first.oldClientOrderId());
+            }
+        }
+        return OrderJson.amended(call, retry, instrument, oldClientOrderId);
     }
 
-    private void cancelAllAfter(final HttpCall call)
+    private CompletableFuture<Void> cancelAllAfter(final HttpCall call)
     {
-        final Instrument instrument = optionalInstrument(call);
+        final Instrument instrument = symbols.optionalInstrument(call);
         final long countdownMs = call.params().mandatoryLong("countdownTime", 0, MAX_COUNTDOWN_MS);
         call.params().requireAllRead();
         final int instrumentId = null == instrument ? EVERYWHERE : instrument.instrumentId();
         final long accountId = call.accountId();
         final PlainCommand command = new PlainCommand("CancelAllAfter", accountId, false, (client) ->
             client.cancelAllAfter(accountId, instrumentId, TimeUnit.MILLISECONDS.toNanos(countdownMs)));
-        submit(call, command, RejectTable.Request.COMMAND, (outcome) ->
+        return cluster.execute(call, command).thenAccept((outcome) ->
         {
             final JsonText json = OrderJson.duplicate(new JsonText().beginObject(), outcome);
             if (null != instrument)
             {
                 json.field("symbol", instrument.compactSymbol());
             }
-            return json.field("countdownTime", Long.toString(countdownMs)).endObject();
+            call.reply(json.field("countdownTime", Long.toString(countdownMs)).endObject());
         });
     }
 
-    private void cancelAll(final HttpCall call)
+    private CompletableFuture<Void> cancelAll(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         call.params().requireAllRead();
         final MassCancel command = new MassCancel(call.accountId(), instrument.instrumentId());
-        submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
-        {
-            final CancelCollector collector = command.collector();
-            final List<OrderState> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
-            if (orders.size() != outcome.affectedOrders() && !collector.isFull())
+        return cluster.execute(call, command)
+            .thenCompose((outcome) -> cancelledOrders(call, command.collector(), outcome))
+            .thenAccept((all) ->
             {
-                cancelledBefore(call, outcome, instrument);
-                return;
-            }
-            call.header(CANCELLED_ORDERS, outcome.affectedOrders());
-            call.render(
-                orders.size(), () -> call.reply(cancelled(call, orders, collector::list, outcome, instrument)));
-        });
+                call.header(CANCELLED_ORDERS, all.outcome().affectedOrders());
+                call.render(all.orders().size(), () ->
+                    call.reply(cancelled(call, all.orders(), all.lists(), all.outcome(), instrument)));
+            });
+    }
+
+    /** The orders that a mass cancel has closed, and their order lists by id. */
+    private record CancelledOrders(Outcome outcome, List<OrderState> orders, LongFunction<OrderListView> lists)
+    {
+    }
+
+    private CompletableFuture<CancelledOrders> cancelledOrders(
+        final HttpCall call, final CancelCollector collector, final Outcome outcome)
+    {
+        final List<OrderState> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
+        return orders.size() == outcome.affectedOrders() || collector.isFull() ?
+            completedFuture(new CancelledOrders(outcome, orders, collector::list)) :
+            cluster.readOrElse(call, (model) -> cancelledBefore(call, model, outcome), ClusterFacade::outcomeUnknown);
     }
 
     /** The orders' cancellations are the last events of the command. */
@@ -396,28 +406,18 @@ final class OrderChangeResource extends Resource
     }
 
     /** An earlier copy of the request cancelled the orders, so they must be read from the history. */
-    private void cancelledBefore(final HttpCall call, final Outcome outcome, final Instrument instrument)
+    private static CancelledOrders cancelledBefore(final HttpCall call, final ReadModel model, final Outcome outcome)
     {
-        readThenOr(
-            call,
-            (model) ->
-            {
-                final List<OrderState> orders =
-                    accountOf(model, call).closedOrders(MASS_CANCELLED, firstEventSeq(outcome), outcome.eventSeq());
-                if (orders.size() != outcome.affectedOrders())
-                {
-                    throw ApiErrors.outcomeUnknown();
-                }
-                final Map<Long, OrderListView> lists = new HashMap<>();
-                orders.forEach((order) -> lists.computeIfAbsent(
-                    order.orderListId(), (listId) -> model.orderLists().find(call.accountId(), listId)));
-                call.header(CANCELLED_ORDERS, outcome.affectedOrders());
-                call.render(orders.size(), () -> call.reply(cancelled(call, orders, lists::get, outcome, instrument)));
-            },
-            () ->
-            {
-                throw ApiErrors.outcomeUnknown();
-            });
+        final List<OrderState> orders =
+            call.accountIn(model).closedOrders(MASS_CANCELLED, firstEventSeq(outcome), outcome.eventSeq());
+        if (orders.size() != outcome.affectedOrders())
+        {
+            throw ApiErrors.outcomeUnknown();
+        }
+        final Map<Long, OrderListView> lists = new HashMap<>();
+        orders.forEach((order) -> lists.computeIfAbsent(
+            order.orderListId(), (listId) -> model.orderLists().find(call.accountId(), listId)));
+        return new CancelledOrders(outcome, orders, lists::get);
     }
 
     /** An order list appears once, with all its orders, at the position of its first order. */

@@ -15,6 +15,8 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 /**
  * Finds the instrument filters that an order breaks, each with its limit and the order's value. The exchange makes the
  * real decision; this serves test orders and the details of rejects.
@@ -56,8 +58,8 @@ final class OrderFilters
         final OrderFilters filters = new OrderFilters(order, instrument);
         if (null != model && OrderState.NONE != order.expireTimeNs() && order.expireTimeNs() <= model.clusterTimeNs())
         {
-            filters.fail(RejectCode.INVALID_EXPIRY, "goodTillDate: " + OrderJson.millis(order.expireTimeNs()) +
-                " is not after the exchange's time " + OrderJson.millis(model.clusterTimeNs()));
+            filters.fail(RejectCode.INVALID_EXPIRY, "goodTillDate: " + NANOSECONDS.toMillis(order.expireTimeNs()) +
+                " is not after the exchange's time " + NANOSECONDS.toMillis(model.clusterTimeNs()));
         }
         filters.checkPrice("price", order.price());
         if (null != model && !OrderState.isConditional(order.orderType()))

@@ -14,7 +14,6 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Writes orders and fills as JSON. Stateless. */
 final class OrderJson
@@ -240,11 +239,6 @@ final class OrderJson
             case EXPIRED -> "Expired";
             default -> "Accepted";
         };
-    }
-
-    static long millis(final long timeNs)
-    {
-        return TimeUnit.NANOSECONDS.toMillis(timeNs);
     }
 
     private static void identity(

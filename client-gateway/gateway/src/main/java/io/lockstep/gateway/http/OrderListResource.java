@@ -20,22 +20,26 @@ import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** The Binance routes that place, cancel and query order lists. */
-final class OrderListResource extends Resource
+final class OrderListResource
 {
     private static final int DEFAULT_LISTS = 500;
     private static final int MAX_LISTS = 1_000;
     private static final long NO_ID = -1;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final OrderListParams listParams;
     private final HistoryPages history;
 
     OrderListResource(final ClusterPort port, final OrderListParams listParams, final HistoryPages history)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.history = history;
         this.listParams = listParams;
     }
@@ -52,27 +56,30 @@ final class OrderListResource extends Resource
         router.signed("GET", "/api/v3/openOrderList", Permission.READ, this::open);
     }
 
-    private void place(final HttpCall call, final BiFunction<HttpCall, Instrument, NewOrderList> reader)
+    private CompletableFuture<Void> place(
+        final HttpCall call, final BiFunction<HttpCall, Instrument, NewOrderList> reader)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final NewOrderList command = reader.apply(call, instrument);
         final OrderJson.Detail given = OrderParams.detail(call.params(), null);
         call.params().requireAllRead();
-        submitThen(call, command, RejectTable.Request.COMMAND, (outcome) ->
-        {
-            final OrderState known = outcome.order();
-            final long listId =
-                OrderState.NO_LIST == known.orderListId() ? known.orderId() : known.orderListId();
-            readThenOr(
+        return cluster.execute(call, command)
+            .thenCompose((outcome) -> cluster.readOrElse(
                 call,
                 (model) ->
                 {
-                    final OrderListView list = model.orderLists().find(call.accountId(), listId);
-                    call.reply(null == list ? placed(call, command, outcome, instrument) :
-                        placed(call, list, accountOf(model, call), outcome, instrument, given));
+                    final OrderListView list = model.orderLists().find(call.accountId(), listIdOf(outcome.order()));
+                    return null == list ? placed(call, command, outcome, instrument) :
+                        placed(call, list, call.accountIn(model), outcome, instrument, given);
                 },
-                () -> call.reply(placed(call, command, outcome, instrument)));
-        });
+                () -> placed(call, command, outcome, instrument)))
+            .thenAccept(call::reply);
+    }
+
+    /** A list has the id of its first order. */
+    private static long listIdOf(final OrderState first)
+    {
+        return OrderState.NO_LIST == first.orderListId() ? first.orderId() : first.orderListId();
     }
 
     private JsonText placed(
@@ -91,8 +98,8 @@ final class OrderListResource extends Resource
             final Outcome ofOrder = Outcome.ofOrder(
                 order, List.of(), outcome.eventSeq(), outcome.clusterTimeNs(), outcome.isDuplicate());
             OrderJson.placed(
-                call, json, ofOrder, OrderJson.Detail.FULL == detail ? fillsOf(account, order) : null, instrument,
-                detail, referenceData());
+                call, json, ofOrder, OrderJson.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
+                instrument, detail, symbols.referenceData());
         }
         return json.endArray().endObject();
     }
@@ -119,32 +126,33 @@ final class OrderListResource extends Resource
         return json.endArray().endObject();
     }
 
-    private void cancel(final HttpCall call)
+    private CompletableFuture<Void> cancel(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
-        final OrderParams.OrderName name = OrderParams.orderName(call.params(), "orderListId", "listClientOrderId");
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final OrderName name = OrderParams.orderName(call.params(), "orderListId", "listClientOrderId");
         final String cancelId = call.params().optionalRequestId("newClientOrderId");
         call.params().requireAllRead();
         if (!name.hasBoth())
         {
-            cancel(call, instrument, name.orderId(), name.clientOrderId(), cancelId);
-            return;
+            return cancel(call, instrument, name.orderId(), name.clientOrderId(), cancelId);
         }
-        readThen(call, (model) ->
-        {
-            final OrderListView list = model.orderLists().find(call.accountId(), name.orderId());
-            if (null != list && !list.clientListId().equals(name.clientOrderId()))
-            {
-                throw RejectTable.errorOf(
-                    RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
-                    "the ids name two lists: the client's id of list " + name.orderId() + " is " +
-                    list.clientListId() + ", not " + name.clientOrderId());
-            }
-            cancel(call, instrument, name.orderId(), null, cancelId);
-        });
+        return cluster.withModel(call, (model) -> requireSameList(call, model, name))
+            .thenCompose((ignored) -> cancel(call, instrument, name.orderId(), null, cancelId));
     }
 
-    private void cancel(
+    private static void requireSameList(final HttpCall call, final ReadModel model, final OrderName name)
+    {
+        final OrderListView list = model.orderLists().find(call.accountId(), name.orderId());
+        if (null != list && !list.clientListId().equals(name.clientOrderId()))
+        {
+            throw RejectTable.errorOf(
+                RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
+                "the ids name two lists: the client's id of list " + name.orderId() + " is " +
+                list.clientListId() + ", not " + name.clientOrderId());
+        }
+    }
+
+    private CompletableFuture<Void> cancel(
         final HttpCall call,
         final Instrument instrument,
         final long orderListId,
@@ -153,22 +161,21 @@ final class OrderListResource extends Resource
     {
         final CancelOrderList command =
             new CancelOrderList(call.accountId(), instrument.instrumentId(), orderListId, clientListId);
-        submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
-        {
-            if (outcome.isRedundant())
+        return cluster.execute(call, command)
+            .thenCompose((outcome) ->
             {
-                throw RejectTable.errorOf(
-                    RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
-                    "list " + (null == clientListId ? orderListId : clientListId) + " was cancelled before");
-            }
-            readThenOr(
-                call,
-                (model) -> call.reply(cancelled(call, model, outcome, instrument, cancelId)),
-                () ->
+                if (outcome.isRedundant())
                 {
-                    throw ApiErrors.outcomeUnknown();
-                });
-        });
+                    throw RejectTable.errorOf(
+                        RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
+                        "list " + (null == clientListId ? orderListId : clientListId) + " was cancelled before");
+                }
+                return cluster.readOrElse(
+                    call,
+                    (model) -> cancelled(call, model, outcome, instrument, cancelId),
+                    ClusterFacade::outcomeUnknown);
+            })
+            .thenAccept(call::reply);
     }
 
     private static JsonText cancelled(
@@ -178,7 +185,7 @@ final class OrderListResource extends Resource
         final Instrument instrument,
         final String cancelId)
     {
-        final OrderState first = accountOf(model, call).order(outcome.order().orderId());
+        final OrderState first = call.accountIn(model).order(outcome.order().orderId());
         final OrderListView list = null == first ? null :
             model.orderLists().find(call.accountId(), first.orderListId());
         if (null == list)
@@ -190,11 +197,11 @@ final class OrderListResource extends Resource
         return json;
     }
 
-    private void query(final HttpCall call)
+    private CompletableFuture<Void> query(final HttpCall call)
     {
-        final OrderParams.OrderName name = OrderParams.orderName(call.params(), "orderListId", "origClientOrderId");
+        final OrderName name = OrderParams.orderName(call.params(), "orderListId", "origClientOrderId");
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
             final Consumer<OrderListView> reader = (list) ->
@@ -228,10 +235,10 @@ final class OrderListResource extends Resource
         json.endObject();
     }
 
-    private void open(final HttpCall call)
+    private CompletableFuture<Void> open(final HttpCall call)
     {
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
             final List<OrderListView> open = model.orderLists().lists(call.accountId(), (list) -> !list.isDone());
@@ -247,7 +254,7 @@ final class OrderListResource extends Resource
     }
 
     /** Pages from {@code fromId} by id, or within a time range by placement time. With neither, returns the newest. */
-    private void all(final HttpCall call)
+    private CompletableFuture<Void> all(final HttpCall call)
     {
         final long fromId = call.params().optionalId("fromId", NO_ID);
         final TimeRange times = TimeRange.of(call.params());
@@ -260,7 +267,7 @@ final class OrderListResource extends Resource
         final HistoryQuery query = new HistoryQuery(
             HistoryQuery.EVERYWHERE, HistoryQuery.ANY_ORDER, fromId, times.startNs(), times.endNs(), false,
             NO_ID != fromId || times.hasStart(), limit);
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
             history.orderLists(call, model, query, (lists) ->

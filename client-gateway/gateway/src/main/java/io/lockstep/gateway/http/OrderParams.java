@@ -3,14 +3,11 @@ package io.lockstep.gateway.http;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
-import io.lockstep.gateway.RejectTable;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.model.AccountView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.OrderType;
-import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -52,38 +49,6 @@ final class OrderParams
     OrderParams(final ClientOrderIds clientOrderIds)
     {
         this.clientOrderIds = clientOrderIds;
-    }
-
-    /**
-     * Identifies an order by its order id, its client order id, or both.
-     *
-     * @param orderId {@link OrderState#NONE} if absent.
-     * @param clientOrderId null if absent.
-     */
-    record OrderName(long orderId, String clientOrderId)
-    {
-        OrderState find(final AccountView account)
-        {
-            return OrderState.NONE == orderId ? account.order(clientOrderId) : account.order(orderId);
-        }
-
-        /** Whether both ids were sent, which must then name the same order. */
-        boolean hasBoth()
-        {
-            return OrderState.NONE != orderId && null != clientOrderId;
-        }
-
-        /** Rejects an order that matches only one of the two ids that were sent. */
-        void requireNames(final OrderState order, final RejectTable.Request request)
-        {
-            if (hasBoth() && !clientOrderId.equals(order.clientOrderId()))
-            {
-                throw RejectTable.errorOf(
-                    RejectCode.UNKNOWN_ORDER, request,
-                    "the ids name two orders: the client order id of order " + orderId + " is " +
-                    order.clientOrderId() + ", not " + clientOrderId);
-            }
-        }
     }
 
     static OrderName orderName(final Params params, final String idName, final String clientIdName)

@@ -11,31 +11,41 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonText;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /** The Binance routes that place, test, cancel and query single orders. */
-final class OrderResource extends Resource
+final class OrderResource
 {
     private static final int DEFAULT_ORDERS = 500;
     private static final int MAX_ORDERS = 1_000;
     private static final long NO_ID = -1;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final OrderParams orderParams;
     private final HistoryPages history;
+    private final OrderPreconditions preconditions;
+    private final FillLookup fillLookup;
 
     OrderResource(final ClusterPort port, final OrderParams orderParams, final HistoryPages history)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.history = history;
         this.orderParams = orderParams;
+        this.preconditions = new OrderPreconditions(cluster);
+        this.fillLookup = new FillLookup(cluster);
     }
 
     /**
@@ -44,7 +54,7 @@ final class OrderResource extends Resource
      * @param cancelId the client's id for the cancel itself; may be null.
      */
     record Cancellation(
-        Instrument instrument, OrderParams.OrderName name, String cancelId, CancelRestriction restriction)
+        Instrument instrument, OrderName name, String cancelId, CancelRestriction restriction)
     {
     }
 
@@ -57,65 +67,58 @@ final class OrderResource extends Resource
         router.signed("GET", "/api/v3/allOrders", Permission.READ, this::allOrders);
     }
 
-    void place(final HttpCall call)
+    CompletableFuture<Void> place(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final NewOrder order = orderParams.newOrder(call, instrument);
         final OrderJson.Detail detail = OrderParams.detail(call.params(), order.terms().orderType());
         call.params().requireAllRead();
-        place(call, instrument, order, detail);
+        return place(call, instrument, order, detail);
     }
 
-    void place(
+    CompletableFuture<Void> place(
         final HttpCall call, final Instrument instrument, final NewOrder order, final OrderJson.Detail detail)
     {
-        final Consumer<Outcome> answer = (outcome) -> withFills(call, detail, outcome, (fills) ->
-            call.render(OrderJson.rows(detail, fills), () ->
-                call.reply(OrderJson.placed(call, outcome, fills, instrument, detail, referenceData()))));
-        submitThen(call, order, (outcome) ->
-        {
-            final boolean isIdTaken = outcome.isRedundant() || RejectCode.DUPLICATE_CLIENT_ORDER_ID == outcome.reject();
-            if (isIdTaken && !order.mayReuseId())
-            {
-                placeAgain(call, order, outcome, answer);
-            }
-            else
-            {
-                whenApplied(call, order, RejectTable.Request.COMMAND, outcome, answer);
-            }
-        });
+        return cluster.submit(call, order)
+            .thenCompose((outcome) -> isIdTaken(outcome) && !order.mayReuseId() ?
+                placeAgain(call, order, outcome) : cluster.requireApplied(call, order, outcome))
+            .thenCompose((outcome) -> fillLookup.withFills(call, detail, outcome))
+            .thenAccept((placed) -> call.render(OrderJson.rows(detail, placed.fills()), () ->
+                call.reply(OrderJson.placed(
+                    call, placed.outcome(), placed.fills(), instrument, detail, symbols.referenceData()))));
+    }
+
+    private static boolean isIdTaken(final Outcome outcome)
+    {
+        return outcome.isRedundant() || RejectCode.DUPLICATE_CLIENT_ORDER_ID == outcome.reject();
     }
 
     /**
      * A client may reuse the id of an order that it has cancelled. A request signed before that cancel is a late retry
      * of the first order, and is answered with the cancelled order.
      */
-    private void placeAgain(
-        final HttpCall call, final NewOrder order, final Outcome first, final Consumer<Outcome> answer)
+    private CompletableFuture<Outcome> placeAgain(final HttpCall call, final NewOrder order, final Outcome first)
     {
         final NewOrder again = new NewOrder(order.terms(), order.trailingDelta(), true);
-        final Runnable send = () -> submitThen(call, again, RejectTable.Request.COMMAND, answer);
-        final Runnable asBefore = () -> rejectUnlessApplied(
-            call, again, () -> whenApplied(call, order, RejectTable.Request.COMMAND, first, answer), send);
-        readThenOr(
-            call,
-            (model) ->
+        return cluster.readOrElse(call, (model) -> isSignedAfterCancel(call, model, order), () -> false)
+            .thenCompose((isNew) ->
             {
-                final OrderState old = accountOf(model, call).order(order.requestId());
-                final boolean isNew = null != old && isCancelledByOwner(old) &&
-                    NANOSECONDS.toMillis(call.signedAtNs()) >=
-                    NANOSECONDS.toMillis(port().cancelSignedAtNs(call.accountId(), old.updateTimeNs()));
                 if (isNew)
                 {
-                    submitThen(call, again, (outcome) -> whenApplied(
-                        call, again, RejectTable.Request.COMMAND, isIdStillTaken(outcome) ? first : outcome, answer));
+                    return cluster.submit(call, again).thenCompose((outcome) ->
+                        cluster.requireApplied(call, again, isIdStillTaken(outcome) ? first : outcome));
                 }
-                else
-                {
-                    asBefore.run();
-                }
-            },
-            asBefore);
+                return preconditions.recordReject(call, again).thenCompose((isRejected) ->
+                    isRejected ? cluster.requireApplied(call, order, first) : cluster.execute(call, again));
+            });
+    }
+
+    private boolean isSignedAfterCancel(final HttpCall call, final ReadModel model, final NewOrder order)
+    {
+        final OrderState old = call.accountIn(model).order(order.requestId());
+        return null != old && isCancelledByOwner(old) &&
+            NANOSECONDS.toMillis(call.signedAtNs()) >=
+            NANOSECONDS.toMillis(cluster.cancelSignedAtNs(call.accountId(), old.updateTimeNs()));
     }
 
     /** An earlier copy of the request may have found the order still open. Its verdict stands. */
@@ -134,14 +137,14 @@ final class OrderResource extends Resource
     }
 
     /** Checks an order against the instrument's filters, without asking the cluster. */
-    private void check(final HttpCall call)
+    private CompletableFuture<Void> check(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final OrderRequest order = orderParams.newOrder(call, instrument).terms();
         OrderParams.detail(call.params(), order.orderType());
         final boolean hasRates = call.params().optionalBoolean("computeCommissionRates");
         call.params().requireAllRead();
-        read(call, (model) ->
+        return cluster.read(call, (model) ->
         {
             final List<OrderFilters.Failure> failures = OrderFilters.failures(order, instrument, model);
             if (!failures.isEmpty())
@@ -149,54 +152,58 @@ final class OrderResource extends Resource
                 throw failures.get(0).error();
             }
             return hasRates ? CommissionJson.ofOrder(model.fees(
-                accountOf(model, call), model.referenceData().instrument(instrument.instrumentId()))) :
+                call.accountIn(model), model.referenceData().instrument(instrument.instrumentId()))) :
                 new JsonText().beginObject().endObject();
-        });
+        }).thenAccept(call::reply);
     }
 
-    void cancel(final HttpCall call)
+    CompletableFuture<Void> cancel(final HttpCall call)
     {
         final Cancellation wanted = new Cancellation(
-            mandatoryInstrument(call),
+            symbols.mandatoryInstrument(call),
             OrderParams.orderName(call.params(), "orderId", "origClientOrderId"),
             call.params().optionalRequestId("newClientOrderId"),
             CancelRestriction.of(call.params()));
         call.params().requireAllRead();
-        cancel(call, wanted);
+        return cancel(call, wanted);
     }
 
-    void cancel(final HttpCall call, final Cancellation wanted)
+    CompletableFuture<Void> cancel(final HttpCall call, final Cancellation wanted)
     {
-        final OrderParams.OrderName name = wanted.name();
+        final OrderName name = wanted.name();
         final Instrument instrument = wanted.instrument();
         final CancelOrder command =
             new CancelOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
-        requireOrder(call, command, instrument.instrumentId(), name, wanted.restriction(), call::fail, () ->
-            submitThen(call, command, RejectTable.Request.CANCEL, (outcome) ->
-            {
-                if (outcome.isRedundant())
-                {
-                    throw RejectTable.errorOf(
-                        RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
-                        "order " + outcome.order().orderId() + " was cancelled before");
-                }
-                withTerms(call, outcome.order(), (order) -> tellCancelled(call, wanted, outcome, order));
-            }));
+        return preconditions.require(call, command, instrument.instrumentId(), name, wanted.restriction())
+            .thenCompose((ignored) -> cluster.execute(call, command))
+            .thenApply(OrderResource::requireNotCancelledBefore)
+            .thenCompose((outcome) -> withTerms(call, outcome.order())
+                .thenCompose((order) -> cancelled(call, wanted, outcome, order)))
+            .thenAccept(call::reply);
+    }
+
+    private static Outcome requireNotCancelledBefore(final Outcome outcome)
+    {
+        if (outcome.isRedundant())
+        {
+            throw RejectTable.errorOf(
+                RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
+                "order " + outcome.order().orderId() + " was cancelled before");
+        }
+        return outcome;
     }
 
     /** Cancelling an order of a list cancels the whole list, so the response then describes the list. */
-    private void tellCancelled(
+    private CompletableFuture<JsonText> cancelled(
         final HttpCall call, final Cancellation wanted, final Outcome outcome, final OrderState order)
     {
         final JsonText json = new JsonText();
         if (OrderState.NO_LIST == order.orderListId())
         {
-            OrderJson.cancelled(
-                call, json, order, outcome, wanted.instrument(), wanted.cancelId());
-            call.reply(json);
-            return;
+            OrderJson.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
+            return completedFuture(json);
         }
-        readThenOr(
+        return cluster.readOrElse(
             call,
             (model) ->
             {
@@ -207,84 +214,86 @@ final class OrderResource extends Resource
                 }
                 OrderListJson.cancelled(
                     call, json, list, list.orders(), outcome, wanted.instrument(), wanted.cancelId());
-                call.reply(json);
+                return json;
             },
-            () ->
-            {
-                throw ApiErrors.outcomeUnknown();
-            });
+            ClusterFacade::outcomeUnknown);
     }
 
     /** The report of an order cancelled right after its placement may lack terms, which the model supplies. */
-    private void withTerms(final HttpCall call, final OrderState order, final Consumer<OrderState> reader)
+    private CompletableFuture<OrderState> withTerms(final HttpCall call, final OrderState order)
     {
         if (null != order.selfTradePrevention())
         {
-            reader.accept(order);
-            return;
+            return completedFuture(order);
         }
-        readThenOr(
+        return cluster.readOrElse(
             call,
             (model) ->
             {
-                final OrderState known = accountOf(model, call).order(order.orderId());
-                reader.accept(null == known ? order : known);
+                final OrderState known = call.accountIn(model).order(order.orderId());
+                return null == known ? order : OrderView.snapshotOf(known);
             },
-            () -> reader.accept(order));
+            () -> order);
     }
 
-    private void query(final HttpCall call)
+    private CompletableFuture<Void> query(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
-        final OrderParams.OrderName name = OrderParams.orderName(call.params(), "orderId", "origClientOrderId");
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final OrderName name = OrderParams.orderName(call.params(), "orderId", "origClientOrderId");
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.read(call, (model) -> lookUp(call, model, name, instrument))
+            .thenCompose((lookup) -> null == lookup.json() ?
+                queryCluster(call, name, instrument, lookup.chainId()) :
+                completedFuture(lookup.json()).thenAccept(call::reply));
+    }
+
+    /** The response from the model, or null if the model lacks the order, and the exchange's id for the store. */
+    private record Lookup(JsonText json, long chainId)
+    {
+    }
+
+    private static Lookup lookUp(
+        final HttpCall call, final ReadModel model, final OrderName name, final Instrument instrument)
+    {
+        final OrderState order = name.find(call.accountIn(model));
+        final boolean isFound = null != order && order.instrumentId() == instrument.instrumentId();
+        return new Lookup(isFound ? queried(call, name, order, instrument) : null, model.chainId());
+    }
+
+    /** Falls back to the cluster, which remembers more closed orders than the model keeps. */
+    private CompletableFuture<Void> queryCluster(
+        final HttpCall call, final OrderName name, final Instrument instrument, final long chainId)
+    {
+        final QueryOrder command =
+            new QueryOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
+        return cluster.submit(call, command).thenCompose((outcome) ->
         {
-            final OrderState order = name.find(accountOf(model, call));
-            if (null != order && order.instrumentId() == instrument.instrumentId())
+            if (RejectCode.UNKNOWN_ORDER == outcome.reject())
             {
-                call.reply(queried(call, name, order, instrument));
+                return queryStore(call, name, instrument);
             }
-            else
+            if (ClusterFacade.isRejected(outcome))
             {
-                // The cluster remembers more closed orders than the model keeps.
-                final long chainId = model.chainId();
-                final QueryOrder command =
-                    new QueryOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
-                submitThen(call, command, (outcome) ->
-                {
-                    if (RejectCode.UNKNOWN_ORDER == outcome.reject())
-                    {
-                        queryOlder(call, name, instrument);
-                    }
-                    else if (Outcome.Kind.REJECTED == outcome.kind())
-                    {
-                        explain(call, command, outcome, RejectTable.Request.QUERY, call::fail);
-                    }
-                    else
-                    {
-                        requireApplied(outcome, RejectTable.Request.QUERY);
-                        history.withStoredTerms(call, chainId, outcome.order(),
-                            (closed) -> call.reply(queried(call, name, closed, instrument)));
-                    }
-                });
+                return cluster.explain(call, command, outcome, RejectTable.Request.QUERY).thenAccept(call::fail);
             }
+            history.withStoredTerms(
+                call, chainId, outcome.order(), (closed) -> call.reply(queried(call, name, closed, instrument)));
+            return completedFuture(null);
         });
     }
 
     /** Falls back to the CQL store, which keeps all orders. */
-    private void queryOlder(final HttpCall call, final OrderParams.OrderName name, final Instrument instrument)
+    private CompletableFuture<Void> queryStore(final HttpCall call, final OrderName name, final Instrument instrument)
     {
         if (OrderState.NONE == name.orderId())
         {
-            readThen(call, (model) -> history.order(
+            return cluster.withModel(call, (model) -> history.order(
                 call, model, instrument, name.clientOrderId(),
                 (order) -> call.reply(queried(call, name, order, instrument))));
-            return;
         }
         final HistoryQuery query = new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, name.orderId(), 0, Long.MAX_VALUE, false, true, 1);
-        readThen(call, (model) -> history.orders(call, model, accountOf(model, call), query, (orders) ->
+        return cluster.withModel(call, (model) -> history.orders(call, model, call.accountIn(model), query, (orders) ->
         {
             if (orders.isEmpty() || orders.get(0).orderId() != name.orderId())
             {
@@ -300,9 +309,9 @@ final class OrderResource extends Resource
      * Pages from {@code orderId} by id, or within a time range by update time, so that no change is missed. With
      * neither, returns the newest.
      */
-    private void allOrders(final HttpCall call)
+    private CompletableFuture<Void> allOrders(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final long fromOrderId = call.params().optionalId("orderId", NO_ID);
         final TimeRange times = TimeRange.of(call.params());
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_ORDERS, DEFAULT_ORDERS);
@@ -311,7 +320,7 @@ final class OrderResource extends Resource
         final HistoryQuery query = new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, fromOrderId, times.startNs(), times.endNs(), !isById,
             NO_ID != fromOrderId || times.hasStart(), limit);
-        readThen(call, (model) -> history.orders(call, model, accountOf(model, call), query, (orders) ->
+        return cluster.withModel(call, (model) -> history.orders(call, model, call.accountIn(model), query, (orders) ->
         {
             final JsonText json = new JsonText().beginArray();
             orders.forEach((order) -> OrderJson.queried(call, json, order, instrument));
@@ -320,7 +329,7 @@ final class OrderResource extends Resource
     }
 
     private static JsonText queried(
-        final HttpCall call, final OrderParams.OrderName name, final OrderState order, final Instrument instrument)
+        final HttpCall call, final OrderName name, final OrderState order, final Instrument instrument)
     {
         name.requireNames(order, RejectTable.Request.QUERY);
         final JsonText json = new JsonText();

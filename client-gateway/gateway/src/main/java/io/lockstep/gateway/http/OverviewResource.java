@@ -15,6 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import static io.lockstep.gateway.http.Router.sync;
+
 /** Collects the metrics of the gateway and of the configured nodes and bridge, for the operations page. */
 public final class OverviewResource
 {
@@ -48,7 +50,7 @@ public final class OverviewResource
 
     void addTo(final Router router)
     {
-        router.signed("GET", "/api/v1/admin/overview", Permission.ADMIN, this::overview);
+        router.signed("GET", "/api/v1/admin/overview", Permission.ADMIN, sync(this::overview));
     }
 
     private void overview(final HttpCall call)

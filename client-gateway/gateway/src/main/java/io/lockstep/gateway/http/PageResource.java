@@ -12,11 +12,13 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
+import static io.lockstep.gateway.http.Router.sync;
+
 /**
  * Serves the trading page at {@code /} and the operations page at {@code /operations}. A client that does not ask for
  * HTML gets a status line at {@code /}. The asset path contains a content hash, so browsers may cache assets forever.
  */
-final class PageResource extends Resource
+final class PageResource
 {
     private static final String INDEX = "index.html";
     private static final String OPERATIONS = "operations.html";
@@ -41,6 +43,7 @@ final class PageResource extends Resource
         "markets.js", OPERATIONS, "operations.js", "persist.js", "plot.js", "signer.js", "snapshot.js", "style.css",
         "tape-panel.js", "ticket-panel.js"};
 
+    private final ClusterFacade cluster;
     private final Map<String, String> files = new TreeMap<>();
     private final String folder;
     private final String index;
@@ -48,7 +51,7 @@ final class PageResource extends Resource
 
     PageResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
         for (final String file : FILES)
         {
             files.put(file, read(file));
@@ -61,9 +64,9 @@ final class PageResource extends Resource
 
     void addTo(final Router router)
     {
-        router.open("GET", "/", this::front);
-        router.open("GET", "/operations", (call) -> page(call, operations));
-        files.forEach((file, text) -> router.open("GET", '/' + folder + file, (call) -> file(call, file, text)));
+        router.open("GET", "/", sync(this::front));
+        router.open("GET", "/operations", sync((call) -> page(call, operations)));
+        files.forEach((file, text) -> router.open("GET", '/' + folder + file, sync((call) -> file(call, file, text))));
     }
 
     private void front(final HttpCall call)
@@ -73,7 +76,7 @@ final class PageResource extends Resource
             page(call, index);
             return;
         }
-        final String notReady = port().status().notReady();
+        final String notReady = cluster.status().notReady();
         call.replyText(200, "Lockstep gateway: " + (null == notReady ? "ready" : "not ready: " + notReady) + '\n');
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.security.TimeWindow;
@@ -212,6 +213,18 @@ public final class Params
     public long optionalId(final String name, final long defaultValue)
     {
         return optionalLong(name, 0, MAX_ID, defaultValue);
+    }
+
+    public String mandatoryRequestId(final String name)
+    {
+        mandatory(name);
+        return optionalRequestId(name);
+    }
+
+    /** The time at which a transfer was first requested; {@link ExchangeCommands#NOW} if the parameter is absent. */
+    public long requestTimeNs(final String name)
+    {
+        return has(name) ? mandatoryTimeNs(name) : ExchangeCommands.NOW;
     }
 
     /** A client order id or transfer id of 1 to 36 legal characters; null if absent. */

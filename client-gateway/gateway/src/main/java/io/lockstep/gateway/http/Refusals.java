@@ -30,6 +30,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 /**
  * Explains a reject by the limit that the command broke and the offending value. The exchange returns only a code; the
  * numbers come from the command, the instrument and the read model. Stateless.
@@ -142,7 +144,7 @@ final class Refusals
     {
         final boolean isDay = RejectCode.TOO_MANY_ORDERS_IN_A_DAY == outcome.reject();
         final long spanSeconds = isDay ? TimeUnit.DAYS.toSeconds(1) : 10;
-        final long seconds = spanSeconds - TimeUnit.NANOSECONDS.toSeconds(outcome.clusterTimeNs()) % spanSeconds;
+        final long seconds = spanSeconds - NANOSECONDS.toSeconds(outcome.clusterTimeNs()) % spanSeconds;
         return ApiErrors.tooManyOrders(
             outcome.affectedOrders(), isDay ? "1 DAY" : "10 SECOND", seconds, outcome.reject());
     }
@@ -179,8 +181,8 @@ final class Refusals
                 instrument.maxOpenOrders();
             case AMOUNT_OVERFLOW -> "price × quantity: more than any amount can be, " +
                 amount(Long.MAX_VALUE, instrument.quote());
-            case INVALID_EXPIRY -> "goodTillDate: " + OrderJson.millis(order.expireTimeNs()) +
-                " is not after the exchange's time " + OrderJson.millis(outcome.clusterTimeNs());
+            case INVALID_EXPIRY -> "goodTillDate: " + NANOSECONDS.toMillis(order.expireTimeNs()) +
+                " is not after the exchange's time " + NANOSECONDS.toMillis(outcome.clusterTimeNs());
             case INVALID_COMBINATION -> "selfTradePreventionMode: DECREMENT goes with a LIMIT or LIMIT_MAKER order " +
                 "only, and not with timeInForce FOK";
             default -> general(outcome, instrument, account);
@@ -197,7 +199,7 @@ final class Refusals
             case ACCOUNT_NOT_ACTIVE -> null == account ? "the account is not ACTIVE" :
                 "the status of account " + account.accountId() + " is " + account.status();
             case UNKNOWN_ACCOUNT -> "the exchange has no account for this key";
-            case STALE_REQUEST -> "it reached the exchange at " + OrderJson.millis(outcome.clusterTimeNs()) +
+            case STALE_REQUEST -> "it reached the exchange at " + NANOSECONDS.toMillis(outcome.clusterTimeNs()) +
                 ", after so many later orders that the exchange can no longer tell whether it is a repeat, or the " +
                 "gateway's clock is more than 60000 ms ahead of that time";
             case BUSY -> "the exchange has no room for another order";
@@ -278,7 +280,8 @@ final class Refusals
         {
             final OrderState order = null == account ? null :
                 isById ? account.order(orderId) : account.order(clientOrderId);
-            return name + " has ended" + (null == order ? "" : ": " + OrderJson.status(order));
+            return name + " has ended" +
+                (null == order ? "" : ": " + OrderState.statusName(order.status(), order.closeReason()));
         }
         return RejectCode.INVALID_COMBINATION == reject ?
             name + " waits for its stop price, or others of its list are open: cancel it and place another" : null;

@@ -4,12 +4,12 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
-import io.lockstep.gateway.cluster.ModelQuery;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeys;
@@ -34,7 +34,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Warms up the JIT compiler before the gateway listens: it places and cancels orders through the real pipeline, with no
@@ -105,27 +108,33 @@ public final class Rehearsal implements ClusterPort
 
     /** Reports every command as applied. */
     @Override
-    public boolean submit(
+    public CompletableFuture<Outcome> submit(
         final Requester requester,
         final ClusterCommand command,
         final RequestKey key,
         final long expiresAtUs,
-        final Consumer<Outcome> listener)
+        final Executor handOff)
     {
-        listener.accept(Outcome.ofOrder(
+        final Outcome outcome = Outcome.ofOrder(
             new OrderReport(
                 1, ACCOUNT_ID, INSTRUMENT.instrumentId(), "rehearsal", 5_000_000, 10_000, OrderReport.NONE,
                 OrderReport.NONE, OrderReport.NONE, OrderReport.NONE, 0, 0, OrderStatus.NEW, CloseReason.NONE, Side.BUY,
                 OrderType.LIMIT, TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 0, 0, 0,
                 OrderReport.NO_LIST, 0),
-            List.of(), 1, 0, false));
-        return true;
+            List.of(), 1, 0, false);
+        final CompletableFuture<Outcome> result = new CompletableFuture<>();
+        handOff.execute(() -> result.complete(outcome));
+        return result;
     }
 
     @Override
-    public boolean read(final ModelQuery query)
+    public <T> CompletableFuture<T> read(
+        final Requester requester,
+        final Function<ReadModel, T> query,
+        final Supplier<T> fallback,
+        final Executor handOff)
     {
-        return false;
+        return CompletableFuture.supplyAsync(fallback, handOff);
     }
 
     @Override

@@ -29,13 +29,13 @@ public final class RequestCounts
     }
 
     /** Records the metrics of one request as its response passes through. */
-    final class Measured implements HttpCall.ReplySink
+    final class Measured implements ReplySink
     {
-        private final HttpCall.ReplySink client;
+        private final ReplySink client;
         private final long beginNs = System.nanoTime();
         private Router.Route route;
 
-        private Measured(final HttpCall.ReplySink client)
+        private Measured(final ReplySink client)
         {
             this.client = client;
         }
@@ -64,7 +64,7 @@ public final class RequestCounts
         }
     }
 
-    Measured begin(final HttpCall.ReplySink client)
+    Measured begin(final ReplySink client)
     {
         return new Measured(client);
     }

@@ -30,11 +30,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
+import static io.lockstep.gateway.http.Router.sync;
+
 /**
  * The entry point of every API request: it finds the route, applies rate limits, authenticates, parses the parameters,
  * and then calls the handler. Thread-safe.
  */
-public final class RequestGate
+public final class RequestGate implements RequestDispatcher
 {
     private static final Pattern KEY = Pattern.compile("^[A-Za-z0-9]{1,128}$");
 
@@ -49,49 +51,6 @@ public final class RequestGate
     private final RenderQueue commandRenderer = new RenderQueue();
     private final ReadTimeLimits readTimeLimits = new ReadTimeLimits();
     private final UnsentAnswers unsentAnswers = new UnsentAnswers(UnsentAnswers.MAX_BYTES);
-
-    /**
-     * An HTTP request as it was received. A header that is absent is null.
-     *
-     * @param path not decoded.
-     * @param rawQuery the text after the question mark, not decoded; empty if there is none.
-     * @param apiKey the header {@code X-MBX-APIKEY}.
-     * @param timeUnit the header {@code X-MBX-TIME-UNIT}.
-     * @param body empty if there is none.
-     * @param address of the client; null if unknown.
-     */
-    record RawRequest(
-        String method,
-        String path,
-        String rawQuery,
-        String apiKey,
-        String contentType,
-        String timeUnit,
-        String accept,
-        byte[] body,
-        InetAddress address)
-    {
-        SignedPayload signedPayload()
-        {
-            return SignedPayload.of(method, path, rawQuery, body, !hasJson());
-        }
-
-        boolean hasJson()
-        {
-            int at = 0;
-            while (at < body.length && body[at] <= ' ' && body[at] >= 0)
-            {
-                at++;
-            }
-            final boolean isObject = at < body.length && ('{' == body[at] || '[' == body[at]);
-            if (null == contentType)
-            {
-                return isObject;
-            }
-            return contentType.regionMatches(true, 0, "application/json", 0, 16) ? body.length > 0 :
-                isObject && !contentType.regionMatches(true, 0, "application/x-www-form-urlencoded", 0, 33);
-        }
-    }
 
     /**
      * A request with named parameters, as the WebSocket API sends them.
@@ -142,7 +101,14 @@ public final class RequestGate
         this.epochMicros = epochMicros;
     }
 
-    void dispatch(final RawRequest request, final HttpCall.ReplySink sink)
+    @Override
+    public void reject(final ApiException error, final ReplySink sink)
+    {
+        new HttpCall("", "", new Params(), sink).fail(error);
+    }
+
+    @Override
+    public void dispatch(final RawRequest request, final ReplySink sink)
     {
         final RequestCounts.Measured measured = counts.begin(sink);
         final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
@@ -176,7 +142,7 @@ public final class RequestGate
     }
 
     /** Dispatches a WebSocket API request to the equivalent HTTP route. The sink may be called on any thread. */
-    public void dispatch(final NamedRequest request, final HttpCall.ReplySink sink)
+    public void dispatch(final NamedRequest request, final ReplySink sink)
     {
         final RequestCounts.Measured measured = counts.begin(sink);
         final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
@@ -206,13 +172,10 @@ public final class RequestGate
         call.admitted(
             new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
         call.whenSized((bytes) -> meter.chargeAnswer(call, bytes));
-        route.handler().handle(call);
+        call.handle(route.handler());
     }
 
-    /**
-     * Charges weight for traffic without a route, such as a WebSocket handshake. Throws a 429 or 418 beyond the limit.
-     * A null address is exempt.
-     */
+    @Override
     public void charge(final InetAddress address, final int weight)
     {
         meter.charge(address, weight);
@@ -234,7 +197,7 @@ public final class RequestGate
      */
     public void serveMetrics(final AddressList readers, final Executor executor, final Supplier<String> text)
     {
-        router.open("GET", "/metrics", (call) ->
+        router.open("GET", "/metrics", sync((call) ->
         {
             if (!readers.permits(call.address()))
             {
@@ -242,13 +205,13 @@ public final class RequestGate
                     "metrics.readers: lets in " + readers, null);
             }
             executor.execute(() -> call.run(() -> call.reply(Scrape.CONTENT_TYPE, text.get())));
-        });
+        }));
     }
 
-    /** Adds the route of the operations page. Call it before the server starts. */
-    public void serve(final OverviewResource overview)
+    /** Lets the caller add further routes. Call it before the server starts. */
+    public void addRoutes(final Consumer<Router> routes)
     {
-        overview.addTo(router);
+        routes.accept(router);
     }
 
     public RequestCounts counts()
@@ -256,7 +219,7 @@ public final class RequestGate
         return counts;
     }
 
-    /** The tracker of unread responses, shared by HTTP and WebSocket. */
+    @Override
     public UnsentAnswers unsentAnswers()
     {
         return unsentAnswers;
@@ -268,8 +231,8 @@ public final class RequestGate
         return router.names();
     }
 
-    /** The value of the {@code Allow} header. */
-    String allowedMethods(final String path)
+    @Override
+    public String allowedMethods(final String path)
     {
         return router.allowedMethods(path);
     }

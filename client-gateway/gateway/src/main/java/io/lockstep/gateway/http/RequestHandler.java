@@ -1,7 +1,6 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.ApiException;
-import io.lockstep.gateway.http.RequestGate.RawRequest;
 import io.lockstep.gateway.json.JsonText;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -41,9 +40,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     private static final String KEEP_ALIVE = "timeout=" + ConnectionInitializer.KEEP_ALIVE_SECONDS;
     private static final int MAX_WAITING = 16;
 
-    private final RequestGate gate;
+    private final RequestDispatcher dispatcher;
     private final OpenConnections connections;
-    private final Queue<Waiting> waiting = new ArrayDeque<>(4);
+    private final Queue<QueuedRequest> waiting = new ArrayDeque<>(4);
     private final TurnQuota turn = new TurnQuota();
     private boolean isBusy;
     private boolean isServing;
@@ -54,7 +53,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
      * A queued request, or the reason why it could not be parsed. In that case the connection closes after the
      * response.
      */
-    private record Waiting(RawRequest request, boolean isKept, Refusal refusal)
+    private record QueuedRequest(RawRequest request, boolean isKeepAlive, ParseError parseError)
     {
         boolean isHead()
         {
@@ -63,14 +62,14 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     }
 
     /** Receives a response on any thread, and writes it on the event loop. */
-    private final class Reply implements HttpCall.ReplySink
+    private final class Reply implements ReplySink
     {
         private final ChannelHandlerContext context;
-        private final Waiting asked;
+        private final QueuedRequest asked;
         /** Alternating names and values. */
         private final List<String> headers = new ArrayList<>(4);
 
-        private Reply(final ChannelHandlerContext context, final Waiting asked)
+        private Reply(final ChannelHandlerContext context, final QueuedRequest asked)
         {
             this.context = context;
             this.asked = asked;
@@ -99,7 +98,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    private enum Refusal
+    private enum ParseError
     {
         MALFORMED(400, -1100, "Illegal characters found in a parameter.", "not an HTTP/1.1 request"),
         TOO_LARGE(413, -1130, "Data sent for a parameter is not valid.", "body: too large");
@@ -107,7 +106,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         private final int httpStatus;
         private final String body;
 
-        Refusal(final int httpStatus, final int code, final String message, final String detail)
+        ParseError(final int httpStatus, final int code, final String message, final String detail)
         {
             this.httpStatus = httpStatus;
             this.body = new JsonText().beginObject()
@@ -115,9 +114,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    RequestHandler(final RequestGate gate, final OpenConnections connections)
+    RequestHandler(final RequestDispatcher dispatcher, final OpenConnections connections)
     {
-        this.gate = gate;
+        this.dispatcher = dispatcher;
         this.connections = connections;
     }
 
@@ -132,9 +131,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         if (request.decoderResult().isFailure() || 1 != version.majorVersion() ||
             !"HTTP".equals(version.protocolName()))
         {
-            waiting.add(new Waiting(
+            waiting.add(new QueuedRequest(
                 null, false, request.decoderResult().cause() instanceof TooLongHttpContentException ?
-                Refusal.TOO_LARGE : Refusal.MALFORMED));
+                ParseError.TOO_LARGE : ParseError.MALFORMED));
         }
         else
         {
@@ -150,7 +149,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
                 request.headers().get(HttpHeaderNames.ACCEPT),
                 ByteBufUtil.getBytes(request.content()),
                 OpenConnections.addressOf(context.channel()));
-            waiting.add(new Waiting(raw, HttpUtil.isKeepAlive(request), null));
+            waiting.add(new QueuedRequest(raw, HttpUtil.isKeepAlive(request), null));
         }
         serve(context);
     }
@@ -226,36 +225,36 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         context.channel().config().setAutoRead(waiting.size() < MAX_WAITING);
     }
 
-    private void answer(final ChannelHandlerContext context, final Waiting next)
+    private void answer(final ChannelHandlerContext context, final QueuedRequest next)
     {
         isBusy = true;
         try
         {
             connections.requireRoom(context.channel());
-            if (null != next.refusal())
+            if (null != next.parseError())
             {
-                gate.charge(OpenConnections.addressOf(context.channel()), 1);
+                dispatcher.charge(OpenConnections.addressOf(context.channel()), 1);
             }
         }
         catch (final ApiException ex)
         {
-            new HttpCall("", "", new Params(), new Reply(context, new Waiting(next.request(), false, null))).fail(ex);
+            dispatcher.reject(ex, new Reply(context, new QueuedRequest(next.request(), false, null)));
             return;
         }
         connections.beginAnswer(context.channel());
-        if (null != next.refusal())
+        if (null != next.parseError())
         {
-            new Reply(context, next).send(next.refusal().httpStatus, JSON, next.refusal().body);
+            new Reply(context, next).send(next.parseError().httpStatus, JSON, next.parseError().body);
         }
         else
         {
-            gate.dispatch(next.request(), new Reply(context, next));
+            dispatcher.dispatch(next.request(), new Reply(context, next));
         }
     }
 
     private void write(
         final ChannelHandlerContext context,
-        final Waiting asked,
+        final QueuedRequest asked,
         final int httpStatus,
         final String contentType,
         final ByteBuf body,
@@ -272,8 +271,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
             .set(HttpHeaderNames.CONTENT_TYPE, contentType)
             .setInt(HttpHeaderNames.CONTENT_LENGTH, length)
             .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
-            .set(HttpHeaderNames.CONNECTION, asked.isKept() ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
-        if (asked.isKept())
+            .set(HttpHeaderNames.CONNECTION,
+                asked.isKeepAlive() ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
+        if (asked.isKeepAlive())
         {
             response.headers().set("Keep-Alive", KEEP_ALIVE);
         }
@@ -287,11 +287,11 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         }
         if (405 == httpStatus)
         {
-            response.headers().set(HttpHeaderNames.ALLOW, gate.allowedMethods(asked.request().path()));
+            response.headers().set(HttpHeaderNames.ALLOW, dispatcher.allowedMethods(asked.request().path()));
         }
         final ChannelFuture written = context.writeAndFlush(response);
-        gate.unsentAnswers().track(written, length);
-        if (asked.isKept())
+        dispatcher.unsentAnswers().track(written, length);
+        if (asked.isKeepAlive())
         {
             serve(context);
         }

@@ -10,6 +10,7 @@ import java.util.function.ToIntFunction;
  */
 final class RequestWeights
 {
+    static final int MAX_BATCH_ORDERS = 20;
     private static final int MAX_OF_SYMBOLS = 200;
     private static final Map<String, ToIntFunction<Params>> WEIGHTS = new HashMap<>();
 
@@ -92,7 +93,7 @@ final class RequestWeights
     /** An oversized batch is rejected, and costs no more than the largest valid one. */
     private static int orders(final int listed)
     {
-        return Math.max(1, Math.min(listed, OrderBatchResource.MAX_ORDERS));
+        return Math.max(1, Math.min(listed, MAX_BATCH_ORDERS));
     }
 
     private static int count(final Params params, final String name, final char sign)

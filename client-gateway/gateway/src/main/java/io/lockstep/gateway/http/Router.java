@@ -12,20 +12,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** Maps a method and a path to a handler. Filled at start-up, then read-only. */
 public final class Router
 {
-    /** Answers a request, then or later. */
+    /** Handles the requests of one route. */
     @FunctionalInterface
     public interface Handler
     {
         /**
-         * Answer.
+         * An exception, whether thrown here or in a stage of the future, becomes the error response.
          *
-         * @param call to reply to; an exception thrown here becomes the reply.
+         * @return completes once the handler has replied, or has passed the reply to a worker thread.
          */
-        void handle(HttpCall call);
+        CompletableFuture<Void> handle(HttpCall call);
     }
 
     /**
@@ -65,6 +69,16 @@ public final class Router
     private static final String HEAD = "HEAD";
 
     private final Map<String, Map<String, Route>> routes = new HashMap<>();
+
+    /** Adapts a handler that waits for neither the cluster nor the read model. */
+    public static Handler sync(final Consumer<HttpCall> handler)
+    {
+        return (call) ->
+        {
+            handler.accept(call);
+            return completedFuture(null);
+        };
+    }
 
     /** Adds a public route. Paths match exactly. */
     public void open(final String method, final String path, final Handler handler)

@@ -15,17 +15,22 @@ import io.lockstep.sbe.common.Side;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** The ticker routes: last price, best bid and ask, and statistics over a time window. */
-final class TickerResource extends Resource
+final class TickerResource
 {
     private static final int AVERAGE_MINUTES = 5;
     private static final int SLICE_ROWS = 32;
     private static final Pattern WINDOW = Pattern.compile("([1-9]|[1-5][0-9])m|([1-9]|1[0-9]|2[0-3])h|[1-7]d");
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final LongSupplier epochMicros;
 
     /** Writes the ticker fields of one instrument. */
@@ -36,7 +41,8 @@ final class TickerResource extends Resource
 
     TickerResource(final ClusterPort port, final LongSupplier epochMicros)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.epochMicros = epochMicros;
     }
 
@@ -51,44 +57,44 @@ final class TickerResource extends Resource
     }
 
     /** Replies with an object for one symbol, otherwise with an array. */
-    private void reply(final HttpCall call, final Ticker ticker)
+    private CompletableFuture<Void> reply(final HttpCall call, final Ticker ticker)
     {
-        final InstrumentSelection selection = InstrumentSelection.of(call.params(), this::instrumentOf);
+        final InstrumentSelection selection = InstrumentSelection.of(call.params(), symbols::instrumentOf);
         call.params().requireAllRead();
-        call.reserve(selection.size(referenceData()));
-        readThen(call, (model) ->
+        call.reserve(selection.size(symbols.referenceData()));
+        if (selection.isOne())
         {
-            final List<Instrument> instruments = selection.in(model.referenceData());
-            if (selection.isOne())
-            {
-                call.replyJson(row(ticker, instruments.get(0), model));
-            }
-            else
-            {
-                readSlice(call, ticker, instruments, new ArrayList<>(), model);
-            }
-        });
+            return cluster.read(call, (model) -> row(ticker, selection.in(model.referenceData()).get(0), model))
+                .thenAccept(call::replyJson);
+        }
+        return cluster.read(call, (model) -> new Table(ticker, selection.in(model.referenceData())).addSlice(model))
+            .thenCompose((table) -> readRemaining(call, table))
+            .thenAccept((rows) -> call.replyList(rows, JsonText::json));
     }
 
     /**
      * Splits a long list over several reads, so that orders can pass between them. Each row is consistent in itself.
      */
-    private void readSlice(
-        final HttpCall call,
-        final Ticker ticker,
-        final List<Instrument> instruments,
-        final List<String> rows,
-        final ReadModel model)
+    private CompletableFuture<List<String>> readRemaining(final HttpCall call, final Table table)
     {
-        final int end = Math.min(instruments.size(), rows.size() + SLICE_ROWS);
-        instruments.subList(rows.size(), end).forEach((instrument) -> rows.add(row(ticker, instrument, model)));
-        if (end == instruments.size())
+        return table.rows().size() == table.instruments().size() ?
+            completedFuture(table.rows()) :
+            cluster.read(call, table::addSlice).thenCompose((longer) -> readRemaining(call, longer));
+    }
+
+    /** The rows that have been rendered so far for a list of instruments. */
+    private record Table(Ticker ticker, List<Instrument> instruments, List<String> rows)
+    {
+        Table(final Ticker ticker, final List<Instrument> instruments)
         {
-            call.replyList(rows, JsonText::json);
+            this(ticker, instruments, new ArrayList<>());
         }
-        else
+
+        Table addSlice(final ReadModel model)
         {
-            readThen(call, (later) -> readSlice(call, ticker, instruments, rows, later));
+            final int end = Math.min(instruments.size(), rows.size() + SLICE_ROWS);
+            instruments.subList(rows.size(), end).forEach((instrument) -> rows.add(row(ticker, instrument, model)));
+            return this;
         }
     }
 
@@ -122,10 +128,10 @@ final class TickerResource extends Resource
         }
     }
 
-    private void lastDay(final HttpCall call)
+    private CompletableFuture<Void> lastDay(final HttpCall call)
     {
         final boolean isFull = isFull(call.params());
-        reply(call, (json, instrument, book) ->
+        return reply(call, (json, instrument, book) ->
         {
             final TradeSummary day = book.lastDay(nowMs());
             if (isFull)
@@ -141,12 +147,12 @@ final class TickerResource extends Resource
     }
 
     /** The statistics since midnight in a time zone. */
-    private void tradingDay(final HttpCall call)
+    private CompletableFuture<Void> tradingDay(final HttpCall call)
     {
         requireNamed(call.params());
         final boolean isFull = isFull(call.params());
         final long offsetMs = TimeZoneParam.offsetMs(call.params());
-        reply(call, (json, instrument, book) ->
+        return reply(call, (json, instrument, book) ->
         {
             final long midnightMs = CandleInterval.DAY_1.beginOf(latestMs(book), offsetMs);
             since(
@@ -156,12 +162,12 @@ final class TickerResource extends Resource
     }
 
     /** The statistics of a rolling window that ends now. Its start is rounded down to a whole minute. */
-    private void window(final HttpCall call)
+    private CompletableFuture<Void> window(final HttpCall call)
     {
         requireNamed(call.params());
         final boolean isFull = isFull(call.params());
         final long lengthMs = windowMs(call.params());
-        reply(call, (json, instrument, book) ->
+        return reply(call, (json, instrument, book) ->
         {
             final long closeMs = latestMs(book);
             final long openMs = CandleInterval.MINUTE_1.beginOf(closeMs - lengthMs, 0);
@@ -263,11 +269,11 @@ final class TickerResource extends Resource
             .field("count", summary.count());
     }
 
-    private void averagePrice(final HttpCall call)
+    private CompletableFuture<Void> averagePrice(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         call.params().requireAllRead();
-        read(call, (model) ->
+        return cluster.read(call, (model) ->
         {
             final BookView book = model.book(instrument.instrumentId());
             final TradeView last = lastTrade(book);
@@ -276,7 +282,7 @@ final class TickerResource extends Resource
                 .field("price", book.lastFiveMinutes(nowMs()).averagePrice(instrument))
                 .field("closeTime", null == last ? 0 : call.time(last.timeNs()))
                 .endObject();
-        });
+        }).thenAccept(call::reply);
     }
 
     private static TradeView lastTrade(final BookView book)

@@ -7,18 +7,23 @@ import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
 
+import java.util.concurrent.CompletableFuture;
+
 /** The public trade routes of an instrument. */
-final class TradesResource extends Resource
+final class TradesResource
 {
     private static final int DEFAULT_TRADES = 500;
     private static final int MAX_TRADES = 1_000;
     private static final long NO_ID = -1;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final HistoryPages history;
 
     TradesResource(final ClusterPort port, final HistoryPages history)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.history = history;
     }
 
@@ -31,15 +36,15 @@ final class TradesResource extends Resource
     }
 
     /** Returns the oldest trades from {@code fromId} on, or the newest if it is absent. */
-    private void trades(final HttpCall call, final long fromId)
+    private CompletableFuture<Void> trades(final HttpCall call, final long fromId)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_TRADES, DEFAULT_TRADES);
         call.params().requireAllRead();
         final HistoryQuery query = new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, fromId, NO_ID, Long.MAX_VALUE, false, NO_ID != fromId,
             limit);
-        readThen(call, (model) -> history.marketTrades(call, model, query, (trades) ->
+        return cluster.withModel(call, (model) -> history.marketTrades(call, model, query, (trades) ->
         {
             final JsonText json = new JsonText().beginArray();
             for (final TradeView trade : trades)
@@ -59,9 +64,9 @@ final class TradesResource extends Resource
     }
 
     /** Returns the trades from an id or a time on, or else the newest. */
-    private void aggregateTrades(final HttpCall call)
+    private CompletableFuture<Void> aggregateTrades(final HttpCall call)
     {
-        final Instrument instrument = mandatoryInstrument(call);
+        final Instrument instrument = symbols.mandatoryInstrument(call);
         final boolean hasFromId = call.params().has("fromId");
         final long fromId = call.params().optionalId("fromId", 0);
         final TimeRange times = TimeRange.of(call.params());
@@ -70,7 +75,7 @@ final class TradesResource extends Resource
         final HistoryQuery query = new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, fromId, times.startNs(), times.endNs(), false,
             hasFromId || times.hasStart(), limit);
-        readThen(call, (model) -> history.aggregateTrades(call, model, query, (trades) ->
+        return cluster.withModel(call, (model) -> history.aggregateTrades(call, model, query, (trades) ->
         {
             final JsonText json = new JsonText().beginArray();
             for (final AggregateTrade trade : trades)

@@ -12,17 +12,23 @@ import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderState;
 
+import java.util.concurrent.CompletableFuture;
+
 /**
  * The cashier's routes: deposits, withdrawals, transfers between accounts, and two-phase withdrawals. A cashier's key
  * may name any account. The request id makes each route idempotent.
  */
-final class TransferResource extends Resource
+final class TransferResource
 {
     private static final long MAX_ID = (1L << 53) - 1;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
     TransferResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
     }
 
     void addTo(final Router router)
@@ -65,28 +71,30 @@ final class TransferResource extends Resource
     private Movement movement(final HttpCall call)
     {
         final Params params = call.params();
-        final String requestId = mandatoryRequestId(params, "request_id");
+        final String requestId = params.mandatoryRequestId("request_id");
         final long accountId = params.mandatoryLong("user_id", 1, MAX_ID);
-        final Asset asset = mandatoryAsset(call, "asset");
+        final Asset asset = symbols.mandatoryAsset(call, "asset");
         final long amount = params.mandatoryDecimal("amount", asset.scale());
         if (0 == amount)
         {
             throw ApiErrors.invalid("amount", "must be more than 0");
         }
-        return new Movement(requestId, accountId, asset, amount, requestTimeNs(params, "request_time"));
+        return new Movement(requestId, accountId, asset, amount, params.requestTimeNs("request_time"));
     }
 
-    private void move(final HttpCall call, final String name, final Mover mover)
+    private CompletableFuture<Void> move(final HttpCall call, final String name, final Mover mover)
     {
         final Movement movement = movement(call);
         call.params().requireAllRead();
         final MoveMoney command = movement.command(name, OrderState.NONE, (client) -> mover.move(
             client, movement.accountId(), movement.asset().assetId(), movement.amount(), movement.requestId(),
             movement.requestTimeNs()));
-        submitChange(call, command, (outcome) -> moved(movement, outcome).endObject());
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> moved(movement, outcome).endObject())
+            .thenAccept(call::reply);
     }
 
-    private void transferBetween(final HttpCall call)
+    private CompletableFuture<Void> transferBetween(final HttpCall call)
     {
         final Movement movement = movement(call);
         final long toAccountId = call.params().mandatoryLong("to_user_id", 1, MAX_ID);
@@ -102,28 +110,30 @@ final class TransferResource extends Resource
             .amount(movement.amount())
             .transferId(movement.requestId())
             .requestTimeNs(movement.requestTimeNs());
-        submitChange(
-            call, movement.command("TransferBetween", toAccountId, (client) -> client.transfer(request)),
-            (outcome) -> moved(movement, outcome).field("to_user_id", toAccountId).endObject());
+        final MoveMoney command =
+            movement.command("TransferBetween", toAccountId, (client) -> client.transfer(request));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> moved(movement, outcome).field("to_user_id", toAccountId).endObject())
+            .thenAccept(call::reply);
     }
 
     /** Settles or releases a hold. The request id is that of the hold, which implies the asset and the amount. */
-    private void complete(final HttpCall call, final boolean isSettled)
+    private CompletableFuture<Void> complete(final HttpCall call, final boolean isSettled)
     {
         final Params params = call.params();
-        final String requestId = mandatoryRequestId(params, "request_id");
+        final String requestId = params.mandatoryRequestId("request_id");
         final long accountId = params.mandatoryLong("user_id", 1, MAX_ID);
         params.requireAllRead();
         final MoveMoney command = new MoveMoney(
             "CompleteWithdrawal", accountId, OrderState.NONE, 0, 0, requestId,
             (client) -> client.completeWithdrawal(accountId, requestId, isSettled));
-        submitChange(
-            call, command,
-            (outcome) -> done(requestId, accountId)
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> done(requestId, accountId)
                 .field("settled", isSettled)
                 .field("duplicate", outcome.isDuplicate())
                 .field("event_seq", outcome.eventSeq())
-                .endObject());
+                .endObject())
+            .thenAccept(call::reply);
     }
 
     private static JsonText done(final String requestId, final long accountId)

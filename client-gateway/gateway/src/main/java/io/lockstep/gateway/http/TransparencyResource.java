@@ -17,18 +17,21 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
  * The pre-trade and post-trade data that Regulation (EU) 2025/417 requires a venue to publish: the best prices and
  * every trade. Times are UTC with microsecond precision.
  */
-final class TransparencyResource extends Resource
+final class TransparencyResource
 {
     private static final int LEVELS = 10;
     private static final int MAX_TRADES = 1_000;
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(6).toFormatter();
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final HistoryPages history;
     private final String venue;
     private final LongSupplier epochMicros;
@@ -40,7 +43,8 @@ final class TransparencyResource extends Resource
     TransparencyResource(
         final ClusterPort port, final HistoryPages history, final String venue, final LongSupplier epochMicros)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.history = history;
         this.venue = venue;
         this.epochMicros = epochMicros;
@@ -52,11 +56,11 @@ final class TransparencyResource extends Resource
         router.open("GET", "/0/public/PostTrade", this::postTrade);
     }
 
-    private void preTrade(final HttpCall call)
+    private CompletableFuture<Void> preTrade(final HttpCall call)
     {
         final Instrument instrument = instrument(call.params());
         call.params().requireAllRead();
-        read(call, (model) ->
+        return cluster.read(call, (model) ->
         {
             final BookView book = model.book(instrument.instrumentId());
             final String published = text(Instant.EPOCH.plus(epochMicros.getAsLong(), ChronoUnit.MICROS));
@@ -74,11 +78,11 @@ final class TransparencyResource extends Resource
                 json.endArray();
             }
             return json.endObject().endObject();
-        });
+        }).thenAccept(call::reply);
     }
 
     /** Returns the oldest trades from {@code from_ts} on, or the newest if it is absent. */
-    private void postTrade(final HttpCall call)
+    private CompletableFuture<Void> postTrade(final HttpCall call)
     {
         final Instrument instrument = instrument(call.params());
         final long fromNs = timeNs(call.params(), "from_ts", -1);
@@ -87,7 +91,7 @@ final class TransparencyResource extends Resource
         call.params().requireAllRead();
         final HistoryQuery query = new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, 0, fromNs, toNs, false, fromNs >= 0, count);
-        readThen(call, (model) -> history.marketTrades(
+        return cluster.withModel(call, (model) -> history.marketTrades(
             call, model, query, (trades) -> call.reply(trades(trades, instrument))));
     }
 
@@ -132,7 +136,7 @@ final class TransparencyResource extends Resource
     /** Also accepts a symbol with a slash, such as BTC/USDT. */
     private Instrument instrument(final Params params)
     {
-        return instrumentOf(params.mandatory("symbol").replace('/', '_'));
+        return symbols.instrumentOf(params.mandatory("symbol").replace('/', '_'));
     }
 
     private static long timeNs(final Params params, final String name, final long otherwise)

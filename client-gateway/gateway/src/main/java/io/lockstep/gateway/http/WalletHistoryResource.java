@@ -18,12 +18,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** The {@code /sapi} routes for an account's deposits, withdrawals and daily balance snapshots. */
-final class WalletHistoryResource extends Resource
+final class WalletHistoryResource
 {
     private static final int MAX_MOVEMENTS = 1_000;
     private static final int MAX_OFFSET = 1_000_000;
@@ -35,6 +36,8 @@ final class WalletHistoryResource extends Resource
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
     private final HistoryPages history;
     private final LongSupplier epochMicros;
 
@@ -45,7 +48,8 @@ final class WalletHistoryResource extends Resource
 
     WalletHistoryResource(final ClusterPort port, final HistoryPages history, final LongSupplier epochMicros)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
         this.history = history;
         this.epochMicros = epochMicros;
     }
@@ -57,12 +61,12 @@ final class WalletHistoryResource extends Resource
         router.signed("GET", "/sapi/v1/accountSnapshot", Permission.READ, this::snapshots);
     }
 
-    private void deposits(final HttpCall call)
+    private CompletableFuture<Void> deposits(final HttpCall call)
     {
         final String transferId = call.params().optional("txId");
         final long status = call.params().optionalLong("status", 0, MAX_STATUS, DEPOSIT_DONE);
         call.params().optionalBoolean("includeSource");
-        reply(
+        return reply(
             call, true,
             (movement) -> DEPOSIT_DONE == status &&
                 (null == transferId || movement.transferId().equals(transferId)),
@@ -72,11 +76,11 @@ final class WalletHistoryResource extends Resource
                 .field("completeTime", call.time(movement.completeTimeNs())));
     }
 
-    private void withdrawals(final HttpCall call)
+    private CompletableFuture<Void> withdrawals(final HttpCall call)
     {
         final String transferId = call.params().optional("withdrawOrderId");
         final long status = call.params().optionalLong("status", 0, MAX_STATUS, -1);
-        reply(
+        return reply(
             call, false,
             (movement) -> (-1 == status || statusOf(movement) == status) &&
                 (null == transferId || movement.transferId().equals(transferId)),
@@ -109,10 +113,10 @@ final class WalletHistoryResource extends Resource
     }
 
     /** Replies with the newest entries first, as Binance does. */
-    private void reply(
+    private CompletableFuture<Void> reply(
         final HttpCall call, final boolean isDeposit, final Predicate<MoneyMovement> filter, final Writer writer)
     {
-        final Asset coin = call.params().has("coin") ? mandatoryAsset(call, "coin") : null;
+        final Asset coin = call.params().has("coin") ? symbols.mandatoryAsset(call, "coin") : null;
         final TimeRange times = TimeRange.of(call.params());
         final int offset = (int)call.params().optionalLong("offset", 0, MAX_OFFSET, 0);
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_MOVEMENTS, MAX_MOVEMENTS);
@@ -122,12 +126,12 @@ final class WalletHistoryResource extends Resource
         final HistoryQuery query = new HistoryQuery(
             HistoryQuery.EVERYWHERE, HistoryQuery.ANY_ORDER, 0, times.startNs(), times.endNs(), true, false,
             offset + limit);
-        readThen(call, (model) -> history.movements(call, model, isDeposit, query, wanted, (movements) ->
+        return cluster.withModel(call, (model) -> history.movements(call, model, isDeposit, query, wanted, (page) ->
         {
             final JsonText json = new JsonText().beginArray();
-            for (final MoneyMovement movement : movements.subList(Math.min(offset, movements.size()), movements.size()))
+            for (final MoneyMovement movement : page.subList(Math.min(offset, page.size()), page.size()))
             {
-                final Asset asset = referenceData().asset(movement.assetId());
+                final Asset asset = symbols.referenceData().asset(movement.assetId());
                 json.beginObject()
                     .field("id", String.valueOf(movement.eventSeq()))
                     .field("coin", asset.code())
@@ -145,7 +149,7 @@ final class WalletHistoryResource extends Resource
     }
 
     /** The end-of-day balances of recent days, oldest first. */
-    private void snapshots(final HttpCall call)
+    private CompletableFuture<Void> snapshots(final HttpCall call)
     {
         final String type = call.params().mandatory("type");
         if (!"SPOT".equals(type))
@@ -160,9 +164,9 @@ final class WalletHistoryResource extends Resource
         final long lastDay = Math.min(yesterday, times.endNs() / DAY_NS - (isEndOfDay(times.endNs()) ? 0 : 1));
         final long firstDay = Math.max(yesterday - MAX_DAYS + 1, Math.max(
             lastDay - limit + 1, times.hasStart() ? times.startNs() / DAY_NS : 0));
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
-            final AccountView account = accountOf(model, call);
+            final AccountView account = call.accountIn(model);
             final ReferenceData data = model.referenceData();
             final Map<Long, List<BalanceView>> days = new TreeMap<>();
             for (long day = firstDay; day <= lastDay; day++)

@@ -18,44 +18,51 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import static io.lockstep.gateway.http.Router.sync;
 
 /** The {@code /sapi} routes that client libraries call at start-up: coins, fees and the account's permissions. */
-final class WalletResource extends Resource
+final class WalletResource
 {
     private static final int PPM_SCALE = 6;
 
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
     WalletResource(final ClusterPort port)
     {
-        super(port);
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
     }
 
     void addTo(final Router router)
     {
-        router.open("GET", "/sapi/v1/system/status", this::systemStatus);
+        router.open("GET", "/sapi/v1/system/status", sync(this::systemStatus));
         router.signed("GET", "/sapi/v1/capital/config/getall", Permission.READ, this::coins);
         router.signed("GET", "/sapi/v1/asset/assetDetail", Permission.READ, this::assetDetails);
         router.signed("GET", "/sapi/v1/asset/tradeFee", Permission.READ, this::tradeFees);
         router.signed("GET", "/sapi/v1/account/status", Permission.READ, this::accountStatus);
-        router.signed("GET", "/sapi/v1/account/apiRestrictions", Permission.READ, this::restrictions);
+        router.signed("GET", "/sapi/v1/account/apiRestrictions", Permission.READ, sync(this::restrictions));
         router.signed("POST", "/sapi/v3/asset/getUserAsset", Permission.READ, this::userAssets);
     }
 
     private void systemStatus(final HttpCall call)
     {
         call.params().requireAllRead();
-        final boolean isReady = null == port().status().notReady();
+        final boolean isReady = null == cluster.status().notReady();
         call.reply(new JsonText().beginObject()
             .field("status", isReady ? 0 : 1)
             .field("msg", isReady ? "normal" : "system_maintenance")
             .endObject());
     }
 
-    private void coins(final HttpCall call)
+    private CompletableFuture<Void> coins(final HttpCall call)
     {
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
-            final BalanceSnapshot balances = new BalanceSnapshot(accountOf(model, call));
+            final BalanceSnapshot balances = new BalanceSnapshot(call.accountIn(model));
             final Set<Asset> traded = tradedAssets(model.referenceData());
             call.replyList(model.referenceData().assets(), (json, asset) ->
             {
@@ -93,11 +100,11 @@ final class WalletResource extends Resource
         return traded;
     }
 
-    private void assetDetails(final HttpCall call)
+    private CompletableFuture<Void> assetDetails(final HttpCall call)
     {
-        final Asset one = call.params().has("asset") ? mandatoryAsset(call, "asset") : null;
+        final Asset one = call.params().has("asset") ? symbols.mandatoryAsset(call, "asset") : null;
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final Collection<Asset> assets = null == one ? model.referenceData().assets() : List.of(one);
             call.render(assets.size(), () ->
@@ -115,13 +122,13 @@ final class WalletResource extends Resource
     }
 
     /** The account's current fee rates. */
-    private void tradeFees(final HttpCall call)
+    private CompletableFuture<Void> tradeFees(final HttpCall call)
     {
-        final Instrument one = optionalInstrument(call);
+        final Instrument one = symbols.optionalInstrument(call);
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
-            final AccountView account = accountOf(model, call);
+            final AccountView account = call.accountIn(model);
             final ReferenceData data = model.referenceData();
             final List<Map.Entry<String, FeeRates>> fees =
                 (null == one ? data.instruments() : List.of(data.instrument(one.instrumentId()))).stream()
@@ -134,12 +141,13 @@ final class WalletResource extends Resource
         });
     }
 
-    private void accountStatus(final HttpCall call)
+    private CompletableFuture<Void> accountStatus(final HttpCall call)
     {
         call.params().requireAllRead();
-        read(call, (model) -> new JsonText().beginObject()
-            .field("data", AccountStatus.ACTIVE == accountOf(model, call).status() ? "Normal" : "Locked")
-            .endObject());
+        return cluster.read(call, (model) -> new JsonText().beginObject()
+            .field("data", AccountStatus.ACTIVE == call.accountIn(model).status() ? "Normal" : "Locked")
+            .endObject())
+            .thenAccept(call::reply);
     }
 
     /** The API key's permissions. */
@@ -159,18 +167,18 @@ final class WalletResource extends Resource
     }
 
     /** The account's balances, without those that are zero. */
-    private void userAssets(final HttpCall call)
+    private CompletableFuture<Void> userAssets(final HttpCall call)
     {
-        final Asset one = call.params().has("asset") ? mandatoryAsset(call, "asset") : null;
+        final Asset one = call.params().has("asset") ? symbols.mandatoryAsset(call, "asset") : null;
         if (call.params().optionalBoolean("needBtcValuation"))
         {
             throw ApiErrors.invalid("needBtcValuation", "must be false: the gateway does not convert balances");
         }
         call.params().requireAllRead();
-        readThen(call, (model) ->
+        return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
-            call.replyList(List.copyOf(accountOf(model, call).balances()), (json, balance) ->
+            call.replyList(List.copyOf(call.accountIn(model).balances()), (json, balance) ->
             {
                 final Asset asset = data.asset(balance.assetId());
                 final boolean isWanted = null == one || one.assetId() == asset.assetId();

@@ -28,8 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -86,8 +88,19 @@ abstract class AgentFixture
     /** In the lane of orders, without an idempotency key. */
     boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
     {
-        return agent.submit(
-            new Requester(Requester.Lane.TRADE, command.accountId()), command, null, expiresAtUs, listener);
+        return submit(new Requester(Requester.Lane.TRADE, command.accountId()), command, expiresAtUs, listener);
+    }
+
+    /** Returns whether the command was admitted. */
+    boolean submit(
+        final Requester requester,
+        final ClusterCommand command,
+        final long expiresAtUs,
+        final Consumer<Outcome> listener)
+    {
+        final CompletableFuture<Outcome> outcome = agent.submit(requester, command, null, expiresAtUs, Runnable::run);
+        outcome.thenAccept(listener);
+        return !outcome.isDone();
     }
 
     void ready()
@@ -119,22 +132,21 @@ abstract class AgentFixture
         return outcomes.get(0);
     }
 
-    ModelQuery reader(final String name)
+    /** Returns whether the read was admitted. */
+    boolean read(final String name)
     {
-        return new ModelQuery()
-        {
-            @Override
-            public void onModel(final ReadModel model)
-            {
-                reads.add(name + '@' + model.eventSeq());
-            }
+        return read(Requester.ANONYMOUS, (model) -> name + '@' + model.eventSeq(), name + " timed out");
+    }
 
-            @Override
-            public void onTimeout()
-            {
-                reads.add(name + " timed out");
-            }
-        };
+    boolean read(final Requester requester, final Function<ReadModel, String> query, final String atTimeout)
+    {
+        final CompletableFuture<String> result = agent.read(requester, query, () -> atTimeout, Runnable::run);
+        if (result.isDone())
+        {
+            return false;
+        }
+        result.thenAccept(reads::add);
+        return true;
     }
 
     void report(

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -136,11 +137,11 @@ class BusyClusterTest extends AgentFixture
         ready();
         for (int i = 0; i < MOST / 2; i++)
         {
-            assertTrue(agent.read(slowRead(Lane.QUERY)));
+            assertTrue(slowRead(Lane.QUERY));
         }
         agent.doWork();
         submit(ORDER, FOREVER, outcomes::add);
-        agent.read(slowRead(Lane.CANCEL));
+        slowRead(Lane.CANCEL);
         script.account(7);
 
         agent.doWork();
@@ -163,31 +164,16 @@ class BusyClusterTest extends AgentFixture
 
     private boolean submit(final Lane lane, final long clientId, final ClusterCommand command)
     {
-        return agent.submit(new Requester(lane, clientId), command, null, FOREVER, outcomes::add);
+        return submit(new Requester(lane, clientId), command, FOREVER, outcomes::add);
     }
 
-    private ModelQuery slowRead(final Lane lane)
+    private boolean slowRead(final Lane lane)
     {
-        return new ModelQuery()
+        final Function<ReadModel, String> query = (model) ->
         {
-            @Override
-            public void onModel(final ReadModel model)
-            {
-                nowNs += TimeUnit.MILLISECONDS.toNanos(1);
-                reads.add(lane.name());
-            }
-
-            @Override
-            public void onTimeout()
-            {
-                reads.add("timed out");
-            }
-
-            @Override
-            public Requester requester()
-            {
-                return new Requester(lane, 1);
-            }
+            nowNs += TimeUnit.MILLISECONDS.toNanos(1);
+            return lane.name();
         };
+        return read(new Requester(lane, 1), query, "timed out");
     }
 }

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -41,7 +43,7 @@ class ClusterAgentTest extends AgentFixture
         link.isConnected = false;
         agent.doWork();
         assertFalse(submit(ORDER, FOREVER, outcomes::add));
-        assertFalse(agent.read(reader("early")));
+        assertFalse(read("early"));
         assertEquals("no session with the cluster", agent.status().notReady());
         assertTrue(agent.status().isAlive());
     }
@@ -125,7 +127,7 @@ class ClusterAgentTest extends AgentFixture
         agent.doWork();
         report(link.lastId, 6, "c1", ExecType.NEW, OrderStatus.NEW, true);
         assertEquals(1, outcomes.size());
-        assertTrue(agent.read(reader("after")));
+        assertTrue(read("after"));
         script(1);
         assertTrue(reads.isEmpty());
         assertFalse(agent.isUpToDate());
@@ -143,7 +145,7 @@ class ClusterAgentTest extends AgentFixture
         script.more().account(5);
         script.account(6);
         feed.limit = 1;
-        agent.read(reader("whole"));
+        read("whole");
         agent.doWork();
         assertTrue(reads.isEmpty());
         agent.doWork();
@@ -155,7 +157,7 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         result(4711, 99, RejectCode.NONE);
-        agent.read(reader("late"));
+        read("late");
         agent.doWork();
         nowNs += READ_TIMEOUT_NS - 1;
         agent.doWork();
@@ -174,7 +176,7 @@ class ClusterAgentTest extends AgentFixture
         ready();
         script.more().account(5);
         agent.doWork();
-        agent.read(reader("half"));
+        read("half");
         agent.doWork();
         assertEquals(0, agent.doWork(), "nothing to do must let the thread idle");
         nowNs += READ_TIMEOUT_NS;
@@ -203,7 +205,7 @@ class ClusterAgentTest extends AgentFixture
         ready();
         script.more().account(5);
         agent.doWork();
-        agent.read(reader("half"));
+        read("half");
         agent.doWork();
         feed.failure = new IllegalStateException("no node can continue");
         agent.doWork();
@@ -360,9 +362,9 @@ class ClusterAgentTest extends AgentFixture
         assertFalse(submit(ORDER, FOREVER, outcomes::add));
         for (int i = 0; i < 4; i++)
         {
-            assertTrue(agent.read(reader("query")));
+            assertTrue(read("query"));
         }
-        assertFalse(agent.read(reader("full")));
+        assertFalse(read("full"));
         agent.doWork();
         assertFalse(submit(ORDER, FOREVER, outcomes::add));
         report(link.lastId, 9, "c1", ExecType.NEW, OrderStatus.NEW, true);
@@ -397,11 +399,11 @@ class ClusterAgentTest extends AgentFixture
             }
         });
         ready();
-        agent.read(reader("waiting"));
+        read("waiting");
         script.fromTheFuture();
         agent.doWork();
         assertEquals(List.of("waiting timed out"), reads);
-        assertFalse(agent.read(reader("later")));
+        assertFalse(read("later"));
         assertFalse(agent.isUpToDate());
         assertTrue(agent.status().notReady().startsWith("the read model has stopped: event 5 is of schema 2, "));
         assertEquals(4, agent.status().eventSeq());
@@ -413,9 +415,9 @@ class ClusterAgentTest extends AgentFixture
     {
         ready();
         feed.failure = new IllegalStateException("no node can continue");
-        agent.read(reader("broken"));
+        read("broken");
         agent.doWork();
-        assertFalse(agent.read(reader("never")));
+        assertFalse(read("never"));
         assertEquals("the read model has stopped: no node can continue", agent.status().notReady());
         assertTrue(submit(ORDER, FOREVER, outcomes::add));
         agent.doWork();
@@ -440,23 +442,31 @@ class ClusterAgentTest extends AgentFixture
     void shouldSurviveACallbackThatEndsInAnError()
     {
         ready();
-        agent.read(new ModelQuery()
+        final Function<ReadModel, String> query = (model) ->
         {
-            @Override
-            public void onModel(final ReadModel model)
-            {
-                throw new NoClassDefFoundError("callback");
-            }
-
-            @Override
-            public void onTimeout()
-            {
-                reads.add("timed out");
-            }
-        });
-        agent.read(reader("next"));
+            throw new NoClassDefFoundError("callback");
+        };
+        final CompletableFuture<String> failed = agent.read(Requester.ANONYMOUS, query, () -> "", Runnable::run);
+        read("next");
         agent.doWork();
+        assertTrue(failed.isCompletedExceptionally());
         assertEquals(List.of("next@4"), reads);
+    }
+
+    @Test
+    void shouldAdmitACommandAtOnceAndSendItAfterItsHandOff()
+    {
+        ready();
+        final List<Runnable> handOffs = new ArrayList<>();
+        final long lastId = link.lastId;
+        agent.submit(new Requester(Requester.Lane.TRADE, 1001), ORDER, null, FOREVER, handOffs::add);
+        agent.doWork();
+        assertEquals(1, agent.status().inFlight());
+        assertEquals(lastId, link.lastId);
+
+        handOffs.forEach(Runnable::run);
+        agent.doWork();
+        assertEquals(lastId + 1, link.lastId);
     }
 
     @Test
@@ -466,7 +476,7 @@ class ClusterAgentTest extends AgentFixture
         submit(ORDER, FOREVER, outcomes::add);
         agent.doWork();
         result(4711, 99, RejectCode.NONE);
-        agent.read(reader("open"));
+        read("open");
         agent.doWork();
         submit(new CancelOrder(1, 1, 1, null), FOREVER, outcomes::add);
         agent.onClose();

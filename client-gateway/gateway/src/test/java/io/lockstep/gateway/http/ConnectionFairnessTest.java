@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
+import static io.lockstep.gateway.http.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,7 +55,7 @@ class ConnectionFairnessTest
     void shouldRejectARequestWhileAllConnectionsOfItsAddressAreInUse()
     {
         final List<HttpCall> calls = new ArrayList<>();
-        router.open("GET", "/", calls::add);
+        router.open("GET", "/", sync(calls::add));
         final ConnectionInitializer server = server(8, 1);
         from("127.0.0.1", server).writeInbound(requests(1));
         from("127.0.0.2", server).writeInbound(requests(1));
@@ -77,7 +78,7 @@ class ConnectionFairnessTest
         final CompletableFuture<Void> sent = new CompletableFuture<>();
         for (final String path : List.of("/", "/other"))
         {
-            router.open("GET", path, (call) ->
+            router.open("GET", path, sync((call) ->
             {
                 if (!served.isEmpty())
                 {
@@ -86,7 +87,7 @@ class ConnectionFairnessTest
                 }
                 served.add(path);
                 call.replyText(200, "");
-            });
+            }));
         }
         try (HttpServer server = new HttpServer("127.0.0.1", 0, 1, 8, 1_024, gate, null);
             Socket flood = new Socket("127.0.0.1", server.port());

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
+import static io.lockstep.gateway.http.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,11 +26,11 @@ class ConnectionTest
     void connect()
     {
         final Router router = new Router();
-        router.open("GET", "/", (call) ->
+        router.open("GET", "/", sync((call) ->
         {
             served++;
             call.replyText(200, "here");
-        });
+        }));
         channel.freezeTime();
         channel.pipeline().addLast(new ConnectionInitializer(1, 1_024, new RequestGate(router, null, () -> 0), null));
     }

@@ -5,7 +5,6 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
-import io.lockstep.gateway.cluster.ModelQuery;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.model.EventScript;
@@ -15,13 +14,15 @@ import io.lockstep.projection.ReferenceData;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -51,27 +52,30 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
         (task) -> new Thread(task, "fake-cluster"));
 
     @Override
-    public boolean submit(
+    public CompletableFuture<Outcome> submit(
         final Requester requester,
         final ClusterCommand command,
         final RequestKey key,
         final long expiresAtUs,
-        final Consumer<Outcome> listener)
+        final Executor handOff)
     {
         if (isFull || fullLanes.contains(requester.lane()))
         {
-            return false;
+            return CompletableFuture.failedFuture(status().busyError());
         }
         if (command instanceof ClusterCommand.RejectRequest reject)
         {
             // This cluster remembers no verdicts, so the gateway's own reject always stands.
-            thread.execute(() -> listener.accept(new Outcome(
-                Outcome.Kind.REJECTED, reject.code(), null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null)));
-            return true;
+            return onThread(handOff, () -> new Outcome(
+                Outcome.Kind.REJECTED, reject.code(), null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null));
         }
         commands.add(command);
-        thread.execute(() -> listener.accept(answer.apply(command)));
-        return true;
+        return onThread(handOff, () -> answer.apply(command));
+    }
+
+    private <T> CompletableFuture<T> onThread(final Executor handOff, final Supplier<T> result)
+    {
+        return CompletableFuture.supplyAsync(result, (task) -> handOff.execute(() -> thread.execute(task)));
     }
 
     @Override
@@ -89,25 +93,18 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
     }
 
     @Override
-    public boolean read(final ModelQuery query)
+    public <T> CompletableFuture<T> read(
+        final Requester requester,
+        final Function<ReadModel, T> query,
+        final Supplier<T> fallback,
+        final Executor handOff)
     {
-        if (isFull || fullLanes.contains(query.requester().lane()))
+        if (isFull || fullLanes.contains(requester.lane()))
         {
-            return false;
+            return CompletableFuture.supplyAsync(fallback, Runnable::run);
         }
         reads.incrementAndGet();
-        thread.execute(() ->
-        {
-            if (isBehind)
-            {
-                query.onTimeout();
-            }
-            else
-            {
-                query.onModel(model);
-            }
-        });
-        return true;
+        return onThread(handOff, () -> isBehind ? fallback.get() : query.apply(model));
     }
 
     @Override

@@ -181,7 +181,7 @@ class ParamsFuzzTest
         final byte[] signature = http.keys.find("alice").sign(new SignedPayload(query.getBytes(UTF_8), body, null));
         final CompletableFuture<Map.Entry<Integer, String>> answer = new CompletableFuture<>();
         http.gate.dispatch(
-            new RequestGate.RawRequest(
+            new RawRequest(
                 parts[0], path, query + "&signature=" + HexFormat.of().formatHex(signature), "alice", null, null, null,
                 body, null),
             (status, type, text) -> answer.complete(Map.entry(status, text)));

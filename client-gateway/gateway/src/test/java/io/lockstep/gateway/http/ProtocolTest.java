@@ -19,6 +19,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
+import static io.lockstep.gateway.http.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -152,7 +153,7 @@ class ProtocolTest
     private static HttpServer server(final String hosts, final int port)
     {
         final Router router = new Router();
-        router.open("GET", "/", (call) -> call.replyText(200, "here"));
+        router.open("GET", "/", sync((call) -> call.replyText(200, "here")));
         return new HttpServer(hosts, port, 1, 16, 1_024, new RequestGate(router, null, () -> 0), null);
     }
 

@@ -1,0 +1,21 @@
+package io.lockstep.gateway.http;
+
+import io.lockstep.gateway.ApiException;
+
+/** Receives the finished response, on any thread. */
+public interface ReplySink
+{
+    void send(int httpStatus, String contentType, String body);
+
+    /** Adds a response header. Called before {@link #send}. */
+    default void header(final String name, final String value)
+    {
+        // Not every protocol has headers.
+    }
+
+    /** Receives the error that the response reports. Called before {@link #send}. */
+    default void error(final ApiException reason)
+    {
+        // A client needs only the response body.
+    }
+}
