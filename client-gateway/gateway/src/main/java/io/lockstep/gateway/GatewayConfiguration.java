@@ -27,58 +27,61 @@ public final class GatewayConfiguration
     static final Settings KEYS = new Settings();
 
     private static final Setting<String> HTTP_HOST =
-        KEYS.add("http.host", Rule.hosts(), "127.0.0.1", "addresses to listen on; of a name, all that it has");
+        KEYS.add("http.host", Rule.hosts(), "127.0.0.1", "addresses to listen on; a name binds all its addresses");
     private static final Setting<Long> HTTP_PORT =
-        KEYS.add("http.port", Rule.number(0, 65_535, ""), "3001", "port to listen on, 0 for any");
+        KEYS.add("http.port", Rule.number(0, 65_535, ""), "3001", "port to listen on; 0 for an ephemeral port");
     private static final Setting<Long> EVENT_LOOPS =
-        KEYS.add("http.event.loops", Rule.number(1, 16, "threads"), "1", "threads that serve connections");
+        KEYS.add("http.event.loops", Rule.number(1, 16, "threads"), "1", "Netty event loop threads");
     private static final Setting<Long> MAX_CONNECTIONS =
-        KEYS.add("http.max.connections", Rule.number(1, 65_535, ""), "1024", "most connections open at once");
+        KEYS.add("http.max.connections", Rule.number(1, 65_535, ""), "1024", "maximum open connections");
     private static final Setting<Long> MAX_BODY_BYTES =
-        KEYS.add("http.max.body.bytes", Rule.number(1_024, 1_048_576, "bytes"), "65536", "longest body of a request");
+        KEYS.add("http.max.body.bytes", Rule.number(1_024, 1_048_576, "bytes"), "65536",
+        "maximum size of a request body");
     private static final Setting<Long> MAX_WEBSOCKETS = KEYS.add(
         "websocket.max.connections", Rule.number(0, 65_535, ""),
-        "512", "most WebSocket connections open at once, each also one of http.max.connections");
+        "512", "maximum open WebSocket connections; they also count towards http.max.connections");
     private static final Setting<Long> MAX_STREAMS =
-        KEYS.add("websocket.max.streams", Rule.number(1, 65_536, "streams"), "1024", "read by one connection");
+        KEYS.add("websocket.max.streams", Rule.number(1, 65_536, "streams"), "1024", "maximum streams per connection");
     private static final Setting<Long> MAX_MESSAGES = KEYS.add("websocket.max.messages",
-        Rule.number(1, 10_000, "messages"), "10", "sent in a second by a connection that reads streams");
+        Rule.number(1, 10_000, "messages"), "10", "maximum messages per second from a stream connection");
     private static final Setting<Long> MAX_PENDING_BYTES = KEYS.add("websocket.max.pending.bytes",
-        Rule.number(65_536, 1_073_741_824, "bytes"), "4194304", "behind which a slow reader is dropped");
+        Rule.number(65_536, 1_073_741_824, "bytes"), "4194304",
+        "unsent backlog at which a slow reader is disconnected");
     private static final Setting<Long> WEIGHT_PER_MINUTE = KEYS.add("limit.weight.per.minute",
-        Rule.number(0, Integer.MAX_VALUE, ""), "100000000", "request weight of one address, 0 for any");
+        Rule.number(0, Integer.MAX_VALUE, ""), "100000000", "request weight per IP address; 0 for no limit");
     private static final Setting<Long> CONNECTIONS_PER_ADDRESS = KEYS.add("limit.connections.per.address",
-        Rule.number(0, 65_535, ""), "0", "most connections of one address, WebSockets included, 0 for any");
+        Rule.number(0, 65_535, ""), "0", "maximum connections per IP address, WebSockets included; 0 for no limit");
     private static final Setting<Long> ORDERS_PER_TEN_SECONDS = KEYS.add("limit.orders.per.10.seconds",
-        Rule.number(0, Integer.MAX_VALUE, "orders"), "1000000", "new orders of one account, 0 for any");
+        Rule.number(0, Integer.MAX_VALUE, "orders"), "1000000", "new orders per account; 0 for no limit");
     private static final Setting<Long> ORDERS_PER_DAY = KEYS.add("limit.orders.per.day",
-        Rule.number(0, Integer.MAX_VALUE, "orders"), "2000000000", "new orders of one account, 0 for any");
+        Rule.number(0, Integer.MAX_VALUE, "orders"), "2000000000", "new orders per account; 0 for no limit");
     private static final Setting<Long> FILLS_PER_SECOND = KEYS.add("limit.fills.per.second",
         Rule.number(0, Integer.MAX_VALUE, "fills"), "250",
-        "fills of one account beyond the first 100 of each order, 0 for any");
+        "fills per account, not counting the first 100 of each order; 0 for no limit");
     private static final Setting<List<Endpoint>> CQL_CONTACT = KEYS.addOptional("cql.contact", Rule.endpoints(),
-        "none", "nodes of the settlement bridge's store; with it orders and trades can be looked up without an end");
+        "none", "contact points of the CQL store, which serves the history that the read model has evicted");
     private static final StoreAccess.Keys CQL_ACCESS = new StoreAccess.Keys(KEYS, "cql");
     private static final Setting<String> CQL_DATACENTER =
-        KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "the store's data centre that the gateway is in");
+        KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "the CQL data centre that is local to the gateway");
     private static final Setting<String> CQL_KEYSPACE = KEYS.add(
         "cql.keyspace", Rule.matching("a small letter, then at most 47 small letters, digits and _",
         Pattern.compile("[a-z][a-z0-9_]{0,47}")), "trading", "keyspace that the bridge writes to");
     private static final Setting<String> VENUE = KEYS.add(
         "venue.mic", Rule.matching("four capital letters or digits", Pattern.compile("[A-Z0-9]{4}")), "XXXX",
-        "market identifier code of the venue, for what it publishes by law");
+        "market identifier code (MIC) in the pre-trade and post-trade transparency data");
     private static final Setting<Path> TLS_CERTIFICATE_FILE = KEYS.addOptional("http.tls.certificate.file",
-        Rule.readableFile(), "none", "PEM certificates, own first; with them the gateway serves HTTPS instead of HTTP");
+        Rule.readableFile(), "none", "PEM certificate chain, leaf first; enables HTTPS instead of HTTP");
     private static final Setting<Path> TLS_KEY_FILE = KEYS.addOptional(
         "http.tls.key.file", Rule.readableFile(), "none", "PEM private key of the first certificate, PKCS#8");
     private static final Setting<AddressList> METRICS_READERS = KEYS.add("metrics.readers",
         Rule.of(AddressList.RULE, (text) -> AddressList.of(List.of(text.split(",")))),
         "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7",
-        "from where /metrics may be read; a terminator on this machine must keep others from it");
+        "addresses that may read /metrics; a TLS-terminating proxy on this machine must block the path itself");
     private static final Setting<List<Endpoint>> WATCHED_PROCESSES = KEYS.addOptional("operations.processes",
-        Rule.endpoints(), "none", "status ports of nodes and bridge, which the page /operations shows");
+        Rule.endpoints(), "none", "status endpoints of the nodes and the bridge, for the page /operations");
     private static final Setting<Long> REHEARSAL_ORDERS = KEYS.add("http.rehearsal.orders",
-        Rule.number(0, 1_000_000, "orders"), "10000", "played through before it listens, for 10 s at most");
+        Rule.number(0, 1_000_000, "orders"), "10000",
+        "orders for the JIT warm-up before the gateway listens; it takes 10 s at most");
     private static final Setting<String> INGRESS =
         KEYS.addRequired("cluster.ingress", Rule.members(), "ingress endpoint of each node, by its id");
     private static final Setting<List<Endpoint>> ARCHIVES =
@@ -88,26 +91,29 @@ public final class GatewayConfiguration
     private static final Setting<String> EGRESS_HOST = KEYS.add(
         "cluster.egress.host", Rule.host(), "127.0.0.1", "address of this machine that the nodes can reach");
     private static final Setting<Long> REPLY_TIMEOUT_MS = KEYS.add(
-        "cluster.reply.timeout.ms", Rule.number(100, 60_000, "ms"), "10000", "wait for the cluster's answer");
+        "cluster.reply.timeout.ms", Rule.number(100, 60_000, "ms"), "10000",
+        "timeout for the cluster's reply to a command");
     private static final Setting<Long> MAX_IN_FLIGHT =
         KEYS.add("cluster.max.in.flight", Rule.number(1, 65_536, "requests"), "1024",
-        "most orders in flight, and as many queries; cancels and halts have room of their own");
+        "maximum orders in flight, and separately queries; cancels and halts have their own capacity");
     private static final Setting<Long> MAX_WAIT_MS = KEYS.add("cluster.max.wait.ms",
         Rule.number(0, 60_000, "ms"), "100",
-        "longest wait for the cluster that is put up with; when all wait longer, new orders are refused; 0 for any");
+        "latency target: when all commands take longer, new orders are rejected as busy; 0 disables this");
     private static final Setting<Long> READ_TIMEOUT_MS =
-        KEYS.add("read.timeout.ms", Rule.number(10, 60_000, "ms"), "2000", "wait of a read for the read model");
+        KEYS.add("read.timeout.ms", Rule.number(10, 60_000, "ms"), "2000",
+        "how long a read waits for the read model to catch up");
     private static final Setting<Idle> IDLE = KEYS.add("idle", Rule.choice(Idle.class), "backoff",
-        "what the cluster's thread does without work: backoff sleeps until a request or a message comes");
+        "idle strategy of the cluster agent; backoff blocks until a request or a message arrives");
     private static final Setting<Long> PARK_US =
-        KEYS.add("idle.park.us", Rule.number(1, 10_000, "microseconds"), "1000", "how long park sleeps");
+        KEYS.add("idle.park.us", Rule.number(1, 10_000, "microseconds"), "1000", "sleep time of idle=park");
     private static final Setting<Path> AERON_DIR =
-        KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "folder of the media driver");
+        KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "directory of the Aeron media driver");
     private static final Setting<Path> API_KEYS_FILE = KEYS.addRequired("api.keys.file",
-        Rule.path(), "API keys, readable by their owner only; the gateway adds the keys that it makes");
+        Rule.path(), "API key file, readable by its owner only; the gateway adds the keys that it creates");
 
     private static final Setting<Path> MODEL_FILE = KEYS.addOptional("model.file", Rule.path(),
-        "api.keys.file with .model at its end", "keeps what was read of the exchange, so that a start takes no time");
+        "api.keys.file with .model at its end",
+        "file that persists the read model, so that a restart need not replay all events");
 
     /** The idle strategy of the cluster agent's thread. */
     public enum Idle

@@ -25,26 +25,28 @@ final class GatewayMetrics
 {
     static final MetricList LIST = new MetricList();
 
-    private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
+    private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the gateway can serve requests.");
     private static final Metric CONNECTED =
         LIST.gauge("lockstep_gateway_connected", "1 while there is a session with the cluster's leader.");
     private static final Metric IN_FLIGHT =
         LIST.gauge("lockstep_gateway_in_flight", "Requests that wait for the cluster or the read model.");
     private static final Metric MAX_IN_FLIGHT = LIST.gauge(
-        "lockstep_gateway_in_flight_limit", "How many orders may wait, and as many queries: cluster.max.in.flight.");
+        "lockstep_gateway_in_flight_limit",
+        "Limit on orders in flight, and separately on queries: cluster.max.in.flight.");
     private static final Metric COMMANDS = LIST.histogram("lockstep_gateway_command_seconds",
-        "Time from handing a command to the cluster's thread to the cluster's answer.");
+        "Time from submitting a command to the cluster's reply.");
     private static final Metric EVENT_SEQ =
         LIST.gauge("lockstep_gateway_event_seq", "Last event in the read model, from which reads are answered.");
     private static final Metric MODEL_AGE = LIST.gauge("lockstep_gateway_model_age_seconds",
-        "For how long the read model has been behind the cluster; 0 when it is not.");
+        "How long the read model has lagged behind the cluster; 0 when it is current.");
     private static final Metric VERSION_GAPS = LIST.counter(
-        "lockstep_gateway_version_gaps_total", "Balance changes that the read model missed. More than 0 is a fault.");
+        "lockstep_gateway_version_gaps_total",
+        "Balance changes that the read model missed. Any value above 0 is a bug.");
     private static final Metric HEAP_NEEDED = LIST.gauge("lockstep_gateway_heap_needed_bytes",
-        "Heap that the gateway needs for its present read model, estimated from the counts.");
+        "Estimated heap that the gateway needs for its current read model.");
     private static final Metric WEBSOCKETS = LIST.gauge("lockstep_gateway_websockets", "Open WebSocket connections.");
     private static final Metric WEBSOCKET_LIMIT = LIST.gauge(
-        "lockstep_gateway_websockets_limit", "How many may be open. Setting websocket.max.connections.");
+        "lockstep_gateway_websockets_limit", "Limit on open WebSocket connections: websocket.max.connections.");
     private static final Metric CERTIFICATE = LIST.gauge("lockstep_certificate_expiry_timestamp_seconds",
         "When the certificate in http.tls.certificate.file expires, in seconds since the epoch.");
 

@@ -47,7 +47,7 @@ public final class GatewayServer implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(GatewayServer.class);
     private static final long SEND_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long REHEARSAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long WARM_UP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_S = 15;
     private static final int FILE_QUEUE_LENGTH = 16;
     private static final int HISTORY_THREADS = 2;
@@ -57,7 +57,7 @@ public final class GatewayServer implements AutoCloseable
                GatewayServer --metrics
                GatewayServer --help
 
-        Serves the HTTP API of a Lockstep cluster. Keys of the configuration, with defaults:
+        Serves the HTTP API of a Lockstep cluster. Configuration keys and their defaults:
 
         """;
 
@@ -77,7 +77,7 @@ public final class GatewayServer implements AutoCloseable
     {
         final ApiKeyFile keys = ApiKeyFile.load(configuration.apiKeysFile());
         final SslContext tls = tlsOf(configuration);
-        rehearse(configuration.rehearsalOrders());
+        warmUp(configuration.rehearsalOrders());
         final ClusterAgent agent = new ClusterAgent(
             configuration.maxInFlight(),
             TimeUnit.MILLISECONDS.toNanos(configuration.maxWaitMs()),
@@ -138,18 +138,18 @@ public final class GatewayServer implements AutoCloseable
     }
 
     /** Runs before the read model starts to catch up, because the two would compete for the CPU. */
-    private static void rehearse(final int orders)
+    private static void warmUp(final int orders)
     {
         final long beginNs = System.nanoTime();
         try
         {
-            final int answered = Rehearsal.run(orders, REHEARSAL_TIMEOUT_NS, SystemNanoClock.INSTANCE);
-            LOGGER.info("rehearsed {} requests in {} ms", answered, (System.nanoTime() - beginNs) / 1_000_000);
+            final int answered = Rehearsal.run(orders, WARM_UP_TIMEOUT_NS, SystemNanoClock.INSTANCE);
+            LOGGER.info("JIT warm-up served {} requests in {} ms", answered, (System.nanoTime() - beginNs) / 1_000_000);
         }
         catch (final Exception ex)
         {
             // Netty throws checked exceptions undeclared. A failed warm-up must not stop the gateway.
-            LOGGER.warn("the rehearsal failed; the first requests will be slow", ex);
+            LOGGER.warn("JIT warm-up failed; the first requests will be slow", ex);
         }
     }
 
@@ -236,7 +236,7 @@ public final class GatewayServer implements AutoCloseable
         {
             Runtime.getRuntime().addShutdownHook(hook);
             signalled.await();
-            LOGGER.info("stopping, port {} closes", gateway.port());
+            LOGGER.info("stopping; closing port {}", gateway.port());
         }
         finally
         {

@@ -44,7 +44,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     private static final long HALT_ORDERING_KEY = Long.MIN_VALUE + 1;
     private static final long ALIVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MAX_AGE_MS = 5_000;
-    private static final String NO_ROOM = "the cluster takes no commands just now";
+    private static final String NO_ROOM = "the cluster is not accepting commands (back pressure or no leader)";
 
     private final ModelFeed feed = new ModelFeed();
     private final CommandAnswers answers = new CommandAnswers(feed.model(), this::finish);

@@ -65,7 +65,7 @@ final class ClusterSnapshots
                 }
                 catch (final AeronException ex)
                 {
-                    LOGGER.info("no snapshot from {}: {}", endpoint, ex.getMessage());
+                    LOGGER.info("cannot fetch a snapshot from {}: {}", endpoint, ex.getMessage());
                 }
             }
             LockSupport.parkNanos(PAUSE_NS);
@@ -155,7 +155,7 @@ final class ClusterSnapshots
     {
         if (Thread.currentThread().isInterrupted() || deadlineNs - System.nanoTime() < 0)
         {
-            throw new TimeoutException("a snapshot does not arrive");
+            throw new TimeoutException("snapshot replay timed out");
         }
         idle.idle(workCount);
     }

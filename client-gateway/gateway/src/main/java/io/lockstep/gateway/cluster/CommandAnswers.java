@@ -304,7 +304,7 @@ final class CommandAnswers implements ExchangeListener
         final FirstCopy first = request.firstCopy;
         if (isApplied && (request.command.isOfOneOrder() || request.command.isOfOrderList()))
         {
-            finisher.accept(request, Outcome.of(Outcome.Kind.UNKNOWN, "the cluster has forgotten the order"));
+            finisher.accept(request, Outcome.of(Outcome.Kind.UNKNOWN, "the cluster has evicted the order"));
             return;
         }
         request.outcome = new Outcome(
@@ -362,7 +362,7 @@ final class CommandAnswers implements ExchangeListener
         final PendingRequest request = pending.remove(correlationId);
         if (null != request)
         {
-            LOGGER.warn("no answer to {}", request.command.name());
+            LOGGER.warn("no reply to {}; its outcome is unknown", request.command.name());
             finisher.accept(request, Outcome.of(Outcome.Kind.UNKNOWN, null));
         }
     }
@@ -370,14 +370,14 @@ final class CommandAnswers implements ExchangeListener
     @Override
     public void onConnected(final int leaderMemberId)
     {
-        LOGGER.info("session with the cluster, leader is node {}", leaderMemberId);
+        LOGGER.info("connected to the cluster; the leader is node {}", leaderMemberId);
         isProbeDue = true;
     }
 
     @Override
     public void onDisconnected()
     {
-        LOGGER.warn("session with the cluster lost, connecting again");
+        LOGGER.warn("cluster session lost; reconnecting");
     }
 
     private void onProbed()

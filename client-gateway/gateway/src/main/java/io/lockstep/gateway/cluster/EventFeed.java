@@ -7,7 +7,7 @@ interface EventFeed extends AutoCloseable
     int poll(int eventLimit);
 
     /** Discards the model's start point, which belongs to another history, and looks for another one. */
-    default void refuse(final String reason)
+    default void rejectStart(final String reason)
     {
     }
 

@@ -20,7 +20,7 @@ final class HistoryReader implements AutoCloseable
     /** The agent's thread can read this many events in a few milliseconds. */
     private static final long NEAR = 500;
     private static final long PAUSE_NS = 1_000_000;
-    private static final int ROUNDS_PER_LOOK = 100;
+    private static final int POLLS_PER_HEAP_CHECK = 100;
 
     enum State
     {
@@ -76,7 +76,7 @@ final class HistoryReader implements AutoCloseable
 
     private void fail(final RuntimeException cause)
     {
-        LOGGER.warn("orders and trades from before the snapshot are not read: {}", cause.getMessage());
+        LOGGER.warn("cannot backfill the history before the snapshot: {}", cause.getMessage());
         state = State.FAILED;
     }
 
@@ -90,7 +90,7 @@ final class HistoryReader implements AutoCloseable
                 final long beginNs = System.nanoTime();
                 final int work = tail.poll(EVENT_LIMIT);
                 LockSupport.parkNanos(0 == work ? PAUSE_NS : System.nanoTime() - beginNs);
-                if (0 == ++rounds % ROUNDS_PER_LOOK && !fitsHeap.test(model.heapBytes()))
+                if (0 == ++rounds % POLLS_PER_HEAP_CHECK && !fitsHeap.test(model.heapBytes()))
                 {
                     throw new IllegalStateException("the heap is too small for a second model");
                 }

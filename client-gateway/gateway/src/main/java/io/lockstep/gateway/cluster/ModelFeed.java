@@ -152,7 +152,7 @@ final class ModelFeed implements EventHandler
     {
         if (null == fault && isProbed && !hasCaughtUp && seenEventSeq < begunEventSeq)
         {
-            feed.refuse("it has event " + begunEventSeq + ", and the cluster is at " + seenEventSeq);
+            feed.rejectStart("it is at event " + begunEventSeq + ", ahead of the cluster at " + seenEventSeq);
         }
         if (eventSeq >= seenEventSeq)
         {
@@ -172,7 +172,7 @@ final class ModelFeed implements EventHandler
         }
         if (hasCaughtUp && null == fault && model.isAtCommandBoundary())
         {
-            tellObserver(nowNs);
+            notifyObserver(nowNs);
             feed.onCycle(nowNs);
         }
         else if (null != fault)
@@ -196,7 +196,7 @@ final class ModelFeed implements EventHandler
         return feed.isSaving() ? ModelObserver.POLL_INTERVAL_NS : observer.idleTimeoutNs(nowNs);
     }
 
-    private void tellObserver(final long nowNs)
+    private void notifyObserver(final long nowNs)
     {
         if (!isObserved)
         {

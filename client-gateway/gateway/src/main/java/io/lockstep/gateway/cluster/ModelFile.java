@@ -77,7 +77,7 @@ final class ModelFile
     {
         if (MAGIC != input.readLong())
         {
-            throw new IllegalArgumentException("it is no read model");
+            throw new IllegalArgumentException("not a read model file: wrong magic number");
         }
         return new Checkpoint(input.readLong(), input.readLong(), input.readLong());
     }
@@ -87,13 +87,13 @@ final class ModelFile
         final int length = input.readInt();
         if (length < 0 || length > fileLength)
         {
-            throw new IllegalArgumentException("a part has an impossible length: " + length);
+            throw new IllegalArgumentException("invalid part length: " + length);
         }
         final byte[] part = new byte[length];
         input.readFully(part);
         if (checksum(part, length) != input.readInt())
         {
-            throw new IllegalArgumentException("a checksum is wrong");
+            throw new IllegalArgumentException("checksum mismatch");
         }
         return part;
     }

@@ -37,7 +37,7 @@ final class ModelLoader implements AutoCloseable
     private final Snapshots snapshots;
     private final long maxEventsToRead;
     private final long maxHeapBytes;
-    private final Set<Source> refused = EnumSet.noneOf(Source.class);
+    private final Set<Source> rejected = EnumSet.noneOf(Source.class);
     private final AtomicReference<ModelStart> found = new AtomicReference<>();
     private Thread thread;
     private volatile boolean isClosed;
@@ -54,10 +54,10 @@ final class ModelLoader implements AutoCloseable
         this.file = file;
         this.snapshots = snapshots;
         this.maxEventsToRead = maxEventsToRead;
-        look();
+        startLoading();
     }
 
-    private void look()
+    private void startLoading()
     {
         thread = new Thread(this::run, "model-loader");
         thread.setDaemon(true);
@@ -71,13 +71,13 @@ final class ModelLoader implements AutoCloseable
     }
 
     /** Rules out the start point's source and looks for another. Returns false if no source is left. */
-    boolean refuse(final ModelStart start, final String reason)
+    boolean reject(final ModelStart start, final String reason)
     {
         LOGGER.warn("the read model cannot begin with {}: {}", textOf(start), reason);
-        final boolean isNew = refused.add(start.source());
+        final boolean isNew = rejected.add(start.source());
         if (isNew)
         {
-            look();
+            startLoading();
         }
         return isNew;
     }
@@ -101,7 +101,7 @@ final class ModelLoader implements AutoCloseable
     /** The file's header decides between file and snapshot, so that the heap need not hold both. */
     private ModelStart find()
     {
-        final Checkpoint saved = refused.contains(Source.FILE) ? null : savedCheckpoint();
+        final Checkpoint saved = rejected.contains(Source.FILE) ? null : savedCheckpoint();
         if (null != saved)
         {
             final SnapshotModel newer = snapshot(saved.eventSeq() + 1 + maxEventsToRead);
@@ -111,7 +111,7 @@ final class ModelLoader implements AutoCloseable
                 return start;
             }
         }
-        final SnapshotModel snapshot = snapshot(refused.contains(Source.FIRST_EVENT) ? 1 : maxEventsToRead);
+        final SnapshotModel snapshot = snapshot(rejected.contains(Source.FIRST_EVENT) ? 1 : maxEventsToRead);
         return null == snapshot ? ModelStart.ofFirstEvent() : ofSnapshot(snapshot, false);
     }
 
@@ -130,7 +130,7 @@ final class ModelLoader implements AutoCloseable
 
     private void warnOfFile(final Exception cause)
     {
-        LOGGER.warn("{} cannot be read, so it is not used: {}", file, cause.toString());
+        LOGGER.warn("ignoring the unreadable read model file {}: {}", file, cause.toString());
     }
 
     private ModelStart ofFile()
@@ -160,7 +160,7 @@ final class ModelLoader implements AutoCloseable
         }
         else
         {
-            LOGGER.warn("orders and trades from before the snapshot are not read: a second model needs a heap of {} MB",
+            LOGGER.warn("not backfilling the history before the snapshot: a second model needs a heap of {} MB",
                 HeapEstimate.neededBytes(2 * bytes) >> 20);
         }
         return new ModelStart(
@@ -172,11 +172,11 @@ final class ModelLoader implements AutoCloseable
     {
         try
         {
-            return refused.contains(Source.SNAPSHOT) ? null : snapshots.newest(minEventSeq, () -> isClosed);
+            return rejected.contains(Source.SNAPSHOT) ? null : snapshots.newest(minEventSeq, () -> isClosed);
         }
         catch (final RuntimeException ex)
         {
-            LOGGER.warn("the newest snapshot cannot be read, so it is not used: {}", ex.toString());
+            LOGGER.warn("ignoring the latest snapshot, which is unreadable: {}", ex.toString());
             return null;
         }
     }

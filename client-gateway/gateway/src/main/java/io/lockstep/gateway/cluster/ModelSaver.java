@@ -91,7 +91,7 @@ final class ModelSaver implements AutoCloseable
         }
         if (!hasFailed && writer.isOverrun())
         {
-            LOGGER.info("the read model changes too fast to be written to {}; the next attempt follows", file);
+            LOGGER.info("the read model changes too fast to be saved to {}; will retry", file);
             hasFailed = true;
             executor.execute(this::abandon);
         }
@@ -132,7 +132,7 @@ final class ModelSaver implements AutoCloseable
         }
         catch (final IOException | RuntimeException ex)
         {
-            LOGGER.warn("the read model cannot be written to {}: {}", file, ex.toString());
+            LOGGER.warn("cannot save the read model to {}: {}", file, ex.toString());
             hasFailed = true;
             abandon();
         }
@@ -166,11 +166,11 @@ final class ModelSaver implements AutoCloseable
                 whole.write(image);
             }
             whole.finish(feed.chainHash());
-            LOGGER.info("the read model is in {}, up to event {}", file, feed.model().eventSeq());
+            LOGGER.info("saved the read model to {} at event {}", file, feed.model().eventSeq());
         }
         catch (final IOException ex)
         {
-            LOGGER.warn("the read model cannot be written to {}: {}", file, ex.toString());
+            LOGGER.warn("cannot save the read model to {}: {}", file, ex.toString());
         }
     }
 
@@ -183,7 +183,7 @@ final class ModelSaver implements AutoCloseable
         {
             if (!executor.awaitTermination(MAX_LAST_NS, TimeUnit.NANOSECONDS))
             {
-                LOGGER.warn("{} takes very long to write", file);
+                LOGGER.warn("timed out waiting for the write of {}", file);
             }
         }
         catch (final InterruptedException ex)

@@ -39,7 +39,7 @@ record ModelStart(Source source, ReadModel model, Checkpoint checkpoint, long la
     {
         if (eventSeq == last && chainHash != lastHash)
         {
-            throw new OtherHistoryException("it has another event " + eventSeq);
+            throw new OtherHistoryException("its chain hash differs from the cluster's at event " + eventSeq);
         }
     }
 }

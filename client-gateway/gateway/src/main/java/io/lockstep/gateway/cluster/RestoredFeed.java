@@ -124,7 +124,7 @@ final class RestoredFeed implements EventFeed, EventHandler
         {
             feed.take(older);
             closeHistory();
-            LOGGER.info("orders and trades from before the snapshot are complete at event {}", model.eventSeq());
+            LOGGER.info("the history before the snapshot is backfilled, at event {}", model.eventSeq());
             return 1;
         }
         return tail.poll((int)Math.min(Math.max(1, -ahead), eventLimit));
@@ -144,7 +144,7 @@ final class RestoredFeed implements EventFeed, EventHandler
         tail = null;
         // Frees the heap for the next model.
         feed.begin(new ReadModel(), Checkpoint.START);
-        if (!loader.refuse(start, reason))
+        if (!loader.reject(start, reason))
         {
             throw cause;
         }
@@ -164,7 +164,7 @@ final class RestoredFeed implements EventFeed, EventHandler
     }
 
     @Override
-    public void refuse(final String reason)
+    public void rejectStart(final String reason)
     {
         if (null != tail)
         {

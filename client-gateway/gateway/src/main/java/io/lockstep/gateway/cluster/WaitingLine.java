@@ -13,25 +13,25 @@ import java.util.concurrent.TimeUnit;
 final class WaitingLine
 {
     /** The limit never drops below this, however slow the cluster is. */
-    static final int LEAST = 32;
+    static final int MIN_LIMIT = 32;
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long NO_ANSWER = Long.MAX_VALUE;
 
-    private final int most;
+    private final int maxLimit;
     private final long maxWaitNs;
     private volatile int limit;
     private long intervalEndNs;
     private long fastestNs = NO_ANSWER;
 
     /**
-     * @param most the upper bound of the limit.
+     * @param maxLimit the upper bound of the limit.
      * @param maxWaitNs the latency target; 0 keeps the limit at its upper bound.
      */
-    WaitingLine(final int most, final long maxWaitNs)
+    WaitingLine(final int maxLimit, final long maxWaitNs)
     {
-        this.most = most;
+        this.maxLimit = maxLimit;
         this.maxWaitNs = maxWaitNs;
-        this.limit = most;
+        this.limit = maxLimit;
     }
 
     int limit()
@@ -39,7 +39,7 @@ final class WaitingLine
         return limit;
     }
 
-    void onAnswer(final long durationNs, final int underWay, final long nowNs)
+    void onAnswer(final long durationNs, final int inFlight, final long nowNs)
     {
         if (0 == maxWaitNs)
         {
@@ -48,8 +48,8 @@ final class WaitingLine
         if (nowNs - intervalEndNs >= 0)
         {
             limit = NO_ANSWER != fastestNs && fastestNs > maxWaitNs ?
-                Math.max(Math.min(LEAST, most), (int)(underWay * (double)maxWaitNs / fastestNs)) :
-                Math.min(most, limit + limit / 4 + 1);
+                Math.max(Math.min(MIN_LIMIT, maxLimit), (int)(inFlight * (double)maxWaitNs / fastestNs)) :
+                Math.min(maxLimit, limit + limit / 4 + 1);
             fastestNs = NO_ANSWER;
             intervalEndNs = nowNs + INTERVAL_NS;
         }

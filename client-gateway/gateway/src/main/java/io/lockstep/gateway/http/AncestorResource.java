@@ -53,16 +53,16 @@ final class AncestorResource
 
     void addTo(final Router router)
     {
-        router.ancestor("POST", "/api/orders", Permission.TRADE, this::place);
-        router.ancestor("POST", "/api/v1/order/create", Permission.TRADE, this::place);
-        router.ancestor("POST", "/api/v1/order/cancel", Permission.TRADE, this::cancel);
-        router.ancestor("GET", "/api/user/balance", Permission.READ, this::balance);
-        router.ancestor("GET", "/api/v1/user/balance", Permission.READ, this::balance);
-        router.ancestor("GET", "/api/user/trade_history", Permission.READ, this::trades);
-        router.ancestor("GET", "/api/v1/order/trades", Permission.READ, this::trades);
-        router.ancestor("GET", "/api/user/order_history", Permission.READ, this::history);
-        router.ancestor("GET", "/api/v1/order/history", Permission.READ, this::history);
-        router.ancestor("GET", "/api/v1/order/active", Permission.READ, this::active);
+        router.legacy("POST", "/api/orders", Permission.TRADE, this::place);
+        router.legacy("POST", "/api/v1/order/create", Permission.TRADE, this::place);
+        router.legacy("POST", "/api/v1/order/cancel", Permission.TRADE, this::cancel);
+        router.legacy("GET", "/api/user/balance", Permission.READ, this::balance);
+        router.legacy("GET", "/api/v1/user/balance", Permission.READ, this::balance);
+        router.legacy("GET", "/api/user/trade_history", Permission.READ, this::trades);
+        router.legacy("GET", "/api/v1/order/trades", Permission.READ, this::trades);
+        router.legacy("GET", "/api/user/order_history", Permission.READ, this::history);
+        router.legacy("GET", "/api/v1/order/history", Permission.READ, this::history);
+        router.legacy("GET", "/api/v1/order/active", Permission.READ, this::active);
     }
 
     private CompletableFuture<Void> place(final HttpCall call)
@@ -163,7 +163,7 @@ final class AncestorResource
             {
                 final JsonText json = new JsonText().beginArray();
                 trades.forEach((fill) ->
-                    OrderJson.ancestorTrade(call, json, fill, data.instrument(fill.instrumentId()), data));
+                    OrderJson.legacyTrade(call, json, fill, data.instrument(fill.instrumentId()), data));
                 call.reply(json.endArray());
             });
         });
@@ -213,7 +213,7 @@ final class AncestorResource
     {
         final JsonText json = new JsonText().beginArray();
         orders.forEach((order) ->
-            OrderJson.ancestorOrder(call, json, order, data.instrument(order.instrumentId())));
+            OrderJson.legacyOrder(call, json, order, data.instrument(order.instrumentId())));
         call.reply(json.endArray());
     }
 
@@ -224,7 +224,7 @@ final class AncestorResource
             .field("msg", "ok")
             .name("data").beginObject()
             .field("order_id", outcome.order().orderId())
-            .field("order_status", OrderJson.ancestorStatus(outcome.order()))
+            .field("order_status", OrderJson.legacyStatus(outcome.order()))
             .field("cid", outcome.order().clientOrderId())
             .endObject()
             .endObject();

@@ -14,7 +14,7 @@ public interface ConnectionUpgrade
         /** The request is not an upgrade, and goes on to the routes. */
         NOT_ASKED,
         /** The upgrade was rejected with a response, and the connection closes. */
-        REFUSED,
+        REJECTED,
         /** The connection now speaks the other protocol. */
         TAKEN
     }

@@ -20,24 +20,24 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HangUp extends ChannelInboundHandlerAdapter
 {
-    static final int PATIENCE_SECONDS = 10;
+    static final int LINGER_SECONDS = 10;
 
     private HangUp()
     {
     }
 
     /** Closes the connection after the given write. No further request is answered. */
-    public static void after(final ChannelFuture lastWords)
+    public static void after(final ChannelFuture lastWrite)
     {
-        final Channel channel = lastWords.channel();
+        final Channel channel = lastWrite.channel();
         if (!(channel instanceof DuplexChannel duplex) || duplex.isInputShutdown())
         {
-            lastWords.addListener((written) -> channel.close());
+            lastWrite.addListener((written) -> channel.close());
             return;
         }
         channel.pipeline().addFirst(new HangUp());
         channel.config().setAutoRead(true);
-        lastWords.addListener((written) ->
+        lastWrite.addListener((written) ->
         {
             final SslHandler tls = channel.pipeline().get(SslHandler.class);
             if (null == tls)
@@ -46,7 +46,7 @@ public final class HangUp extends ChannelInboundHandlerAdapter
             }
             else
             {
-                tls.closeOutbound().addListener((told) -> end(duplex));
+                tls.closeOutbound().addListener((sent) -> end(duplex));
             }
         });
     }
@@ -54,9 +54,9 @@ public final class HangUp extends ChannelInboundHandlerAdapter
     private static void end(final DuplexChannel channel)
     {
         channel.shutdownOutput();
-        final Future<?> patience =
-            channel.eventLoop().schedule(() -> channel.close(), PATIENCE_SECONDS, TimeUnit.SECONDS);
-        channel.closeFuture().addListener((closed) -> patience.cancel(false));
+        final Future<?> timeout =
+            channel.eventLoop().schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
+        channel.closeFuture().addListener((closed) -> timeout.cancel(false));
     }
 
     @Override

@@ -190,22 +190,22 @@ public final class HistoryPages
             call.render(kept.size(), () -> reader.accept(kept));
             return;
         }
-        ask(call, (store) -> refusal(call, page, kind.name(), store, bounds), () ->
+        ask(call, (store) -> evictedError(call, page, kind.name(), store, bounds), () ->
             reader.accept(merge(lookUp.get(), kept, query, kind)));
     }
 
     /**
      * Runs a store query on a thread that may block.
      *
-     * @param refusal builds the error for an absent or unreachable store, given a text that says which.
+     * @param errorFor builds the error for an absent or unreachable store, given a text that says which.
      */
-    private void ask(final HttpCall call, final Function<String, ApiException> refusal, final Runnable question)
+    private void ask(final HttpCall call, final Function<String, ApiException> errorFor, final Runnable question)
     {
         if (null == older)
         {
-            throw refusal.apply(NO_STORE);
+            throw errorFor.apply(NO_STORE);
         }
-        final ApiException notReached = refusal.apply(STORE_NOT_REACHED);
+        final ApiException notReached = errorFor.apply(STORE_NOT_REACHED);
         try
         {
             executor.execute(() -> call.run(() ->
@@ -243,7 +243,7 @@ public final class HistoryPages
         final Dropped dropped = droppedFrom(page, model);
         ask(
             call,
-            (store) -> refusal(call, page, isDeposit ? "deposits" : "withdrawals", store, "startTime"),
+            (store) -> evictedError(call, page, isDeposit ? "deposits" : "withdrawals", store, "startTime"),
             () -> reader.accept(Stream.concat(
                 page.entries().stream(), older.movements(accountId, isDeposit, query, filter, dropped).stream())
                 .limit(query.limit()).toList()));
@@ -388,8 +388,12 @@ public final class HistoryPages
      * The error for a page with evicted entries. Omitting them silently would be wrong, so it names the available
      * range.
      */
-    private static ApiException refusal(
-        final HttpCall call, final HistoryPage<?> page, final String what, final String store, final String... bounds)
+    private static ApiException evictedError(
+        final HttpCall call,
+        final HistoryPage<?> page,
+        final String entries,
+        final String store,
+        final String... bounds)
     {
         final long lastDroppedTime = call.time(page.lastDroppedNs());
         final List<String> wanted = new ArrayList<>();
@@ -397,7 +401,7 @@ public final class HistoryPages
         {
             wanted.add(bound + '=' + (1 + ("startTime".equals(bound) ? lastDroppedTime : page.lastDroppedId())));
         }
-        final StringBuilder detail = new StringBuilder("the ").append(what).append(" up to id ")
+        final StringBuilder detail = new StringBuilder("the ").append(entries).append(" up to id ")
             .append(page.lastDroppedId()).append(" and time ").append(lastDroppedTime)
             .append(" are no longer kept here, and ").append(store);
         if (!wanted.isEmpty())

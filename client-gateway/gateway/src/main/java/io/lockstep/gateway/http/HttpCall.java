@@ -48,7 +48,7 @@ public final class HttpCall
     private final ReplySink sink;
     private final DeferredHandOff handOff;
     private final AtomicBoolean isAnswered = new AtomicBoolean();
-    private ErrorStyle errorStyle = ErrorStyle.DIALECT;
+    private ErrorStyle errorStyle = ErrorStyle.BINANCE;
     private AnswerTimes answerTimes = AnswerTimes.MILLISECOND;
     private String acceptedTypes = "";
     private ApiKey key;
@@ -71,9 +71,9 @@ public final class HttpCall
     public enum ErrorStyle
     {
         /** {@code {code,msg}}. */
-        DIALECT,
+        BINANCE,
         /** {@code {code,msg}} and the {@code status}, {@code success} and {@code message} fields of the legacy API. */
-        ANCESTOR
+        LEGACY
     }
 
     /** The response to a sub-request. The error is null on success. */
@@ -486,12 +486,12 @@ public final class HttpCall
             header("Retry-After", error.retryAfterSeconds());
         }
         final JsonText json = new JsonText().beginObject();
-        if (ErrorStyle.ANCESTOR == errorStyle)
+        if (ErrorStyle.LEGACY == errorStyle)
         {
             json.field("status", 1).field("success", false);
         }
         json.field("code", error.code()).field("msg", error.getMessage());
-        if (ErrorStyle.ANCESTOR == errorStyle)
+        if (ErrorStyle.LEGACY == errorStyle)
         {
             json.field("message", error.getMessage());
         }
@@ -527,7 +527,7 @@ public final class HttpCall
         }
         else
         {
-            LOGGER.error("{} {} was answered twice; the second, {}, is dropped", method, path, httpStatus);
+            LOGGER.error("{} {} was answered twice; dropping the second response, status {}", method, path, httpStatus);
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 final class OpenConnections
 {
-    private final Set<Channel> resting = new LinkedHashSet<>();
+    private final Set<Channel> idle = new LinkedHashSet<>();
     private final Map<Long, Client> byAddress = new HashMap<>();
     private final Map<Channel, Client> byChannel = new HashMap<>();
     private final int limit;
@@ -29,7 +29,7 @@ final class OpenConnections
     /** The connections of one address. */
     private static final class Client
     {
-        private final Set<Channel> resting = new LinkedHashSet<>();
+        private final Set<Channel> idle = new LinkedHashSet<>();
         private final Set<Channel> busy = new HashSet<>();
         private int count;
     }
@@ -64,12 +64,12 @@ final class OpenConnections
         final Client client = byAddress.computeIfAbsent(address, (key) -> new Client());
         byChannel.put(channel, client);
         final Channel ownLongest =
-            ++client.count > limitPerAddress && !client.resting.isEmpty() ? client.resting.iterator().next() : null;
-        rest(channel, client);
-        final Channel leaving = null == ownLongest && byChannel.size() > limit ? resting.iterator().next() : ownLongest;
+            ++client.count > limitPerAddress && !client.idle.isEmpty() ? client.idle.iterator().next() : null;
+        markIdle(channel, client);
+        final Channel leaving = null == ownLongest && byChannel.size() > limit ? idle.iterator().next() : ownLongest;
         if (null != leaving)
         {
-            wake(leaving, byChannel.get(leaving));
+            unmarkIdle(leaving, byChannel.get(leaving));
         }
         return leaving;
     }
@@ -89,7 +89,7 @@ final class OpenConnections
         final Client client = byChannel.get(channel);
         if (null != client)
         {
-            wake(channel, client);
+            unmarkIdle(channel, client);
             client.busy.add(channel);
         }
     }
@@ -100,26 +100,26 @@ final class OpenConnections
         if (null != client)
         {
             client.busy.remove(channel);
-            rest(channel, client);
+            markIdle(channel, client);
         }
     }
 
-    private void rest(final Channel channel, final Client client)
+    private void markIdle(final Channel channel, final Client client)
     {
-        resting.add(channel);
-        client.resting.add(channel);
+        idle.add(channel);
+        client.idle.add(channel);
     }
 
-    private void wake(final Channel channel, final Client client)
+    private void unmarkIdle(final Channel channel, final Client client)
     {
-        resting.remove(channel);
-        client.resting.remove(channel);
+        idle.remove(channel);
+        client.idle.remove(channel);
     }
 
     private synchronized void remove(final Channel channel, final long address)
     {
         final Client client = byChannel.remove(channel);
-        wake(channel, client);
+        unmarkIdle(channel, client);
         client.busy.remove(channel);
         if (0 == --client.count)
         {

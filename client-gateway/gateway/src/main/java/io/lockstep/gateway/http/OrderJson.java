@@ -183,7 +183,7 @@ final class OrderJson
             .endObject();
     }
 
-    static void ancestorOrder(
+    static void legacyOrder(
         final HttpCall call, final JsonText json, final OrderState order, final Instrument instrument)
     {
         json.beginObject()
@@ -198,13 +198,13 @@ final class OrderJson
             .field("filled_quantity", order.cumQuantity(), instrument.quantityScale())
             .field("filled_quote_amount", order.cumQuoteAmount(), instrument.quote().scale())
             .field("status", status(order))
-            .field("order_status", ancestorStatus(order))
+            .field("order_status", legacyStatus(order))
             .field("created_at", call.time(order.createTimeNs()))
             .field("updated_at", call.time(order.updateTimeNs()))
             .endObject();
     }
 
-    static void ancestorTrade(
+    static void legacyTrade(
         final HttpCall call,
         final JsonText json,
         final AccountTrade fill,
@@ -229,7 +229,7 @@ final class OrderJson
     }
 
     /** The legacy API's name of the order's status. */
-    static String ancestorStatus(final OrderState order)
+    static String legacyStatus(final OrderState order)
     {
         return switch (order.status())
         {

@@ -187,21 +187,21 @@ final class OrderListParams
         final boolean hasTime = hasLimit && OrderType.LIMIT_MAKER != type;
         if (!hasLimit)
         {
-            refuse(params, names.price(), "a " + type + " order takes none");
+            forbid(params, names.price(), "a " + type + " order takes none");
         }
         if (!isConditional)
         {
-            refuse(params, names.stopPrice(), "a " + type + " order takes none");
-            refuse(params, names.trailingDelta(), "a " + type + " order takes none");
+            forbid(params, names.stopPrice(), "a " + type + " order takes none");
+            forbid(params, names.trailingDelta(), "a " + type + " order takes none");
         }
         if (!hasTime)
         {
-            refuse(params, names.timeInForce(), "a " + type + " order takes none");
+            forbid(params, names.timeInForce(), "a " + type + " order takes none");
         }
         final TimeInForce timeInForce = hasTime ? timeInForce(params, names.timeInForce()) : TimeInForce.GTC;
         if (isConditional || !hasLimit || TimeInForce.GTC != timeInForce)
         {
-            refuse(params, names.displayQuantity(), "only a LIMIT_MAKER order and a LIMIT order with GTC take it");
+            forbid(params, names.displayQuantity(), "only a LIMIT_MAKER order and a LIMIT order with GTC take it");
         }
         final int trailingDelta = isConditional ? OrderParams.trailingDelta(params, names.trailingDelta()) : 0;
         final boolean hasStop = isConditional && (0 == trailingDelta || params.has(names.stopPrice()));
@@ -247,11 +247,11 @@ final class OrderListParams
         return timeInForce;
     }
 
-    private static void refuse(final Params params, final String name, final String rule)
+    private static void forbid(final Params params, final String name, final String rule)
     {
         if (null != name)
         {
-            OrderParams.refuse(params, name, rule);
+            OrderParams.forbid(params, name, rule);
         }
     }
 }

@@ -112,9 +112,9 @@ final class OrderParams
         final TimeInForce timeInForce =
             OrderType.LIMIT == order.orderType() ? mandatoryTimeInForce(params) : makerTime(params);
         order.timeInForce(timeInForce).expireTimeNs(expireTimeNs(params, timeInForce));
-        refuse(params, "quoteOrderQty", "only an order without a limit price takes it");
-        refuse(params, "stopPrice", "only a STOP_LOSS or TAKE_PROFIT order takes it");
-        refuse(params, "trailingDelta", "only a STOP_LOSS or TAKE_PROFIT order takes it");
+        forbid(params, "quoteOrderQty", "only an order without a limit price takes it");
+        forbid(params, "stopPrice", "only a STOP_LOSS or TAKE_PROFIT order takes it");
+        forbid(params, "trailingDelta", "only a STOP_LOSS or TAKE_PROFIT order takes it");
         order.quantity(quantity(params, "quantity", instrument))
             .selfTradePrevention(selfTradePrevention(params))
             .price(price(params, "price", instrument))
@@ -127,7 +127,7 @@ final class OrderParams
         for (final String name : new String[]{
             "price", "timeInForce", "stopPrice", "trailingDelta", "icebergQty", "goodTillDate"})
         {
-            refuse(params, name, "a MARKET order takes none");
+            forbid(params, name, "a MARKET order takes none");
         }
         final boolean isByQuoteOnly = params.has("quoteOrderQty") && !params.has("quantity");
         order.timeInForce(TimeInForce.IOC)
@@ -141,8 +141,8 @@ final class OrderParams
     {
         final TimeInForce timeInForce = mandatoryTimeInForce(params);
         order.timeInForce(timeInForce).expireTimeNs(expireTimeNs(params, timeInForce));
-        refuse(params, "quoteOrderQty", "only an order without a limit price takes it");
-        refuse(params, "icebergQty", "only a LIMIT or LIMIT_MAKER order takes it");
+        forbid(params, "quoteOrderQty", "only an order without a limit price takes it");
+        forbid(params, "icebergQty", "only a LIMIT or LIMIT_MAKER order takes it");
         final int trailingDelta = trailingDelta(params, "trailingDelta");
         order.selfTradePrevention(selfTradePrevention(params))
             .price(price(params, "price", instrument))
@@ -155,7 +155,7 @@ final class OrderParams
     {
         for (final String name : new String[]{"price", "timeInForce", "icebergQty", "goodTillDate"})
         {
-            refuse(params, name, "a " + order.orderType() + " order takes none");
+            forbid(params, name, "a " + order.orderType() + " order takes none");
         }
         final int trailingDelta = trailingDelta(params, "trailingDelta");
         final boolean isByQuote = params.has("quoteOrderQty");
@@ -165,7 +165,7 @@ final class OrderParams
             {
                 throw ApiErrors.notRequired("quoteOrderQty", "a " + order.orderType() + " SELL goes by quantity");
             }
-            refuse(params, "quantity", "send quantity or quoteOrderQty");
+            forbid(params, "quantity", "send quantity or quoteOrderQty");
         }
         order.selfTradePrevention(selfTradePrevention(params))
             .quantity(isByQuote ? OrderState.NONE : quantity(params, "quantity", instrument))
@@ -188,8 +188,8 @@ final class OrderParams
             throw ApiErrors.filterFailure("TRAILING_DELTA", name + ": " + delta + " is not within " +
                 MIN_TRAILING_DELTA + " to " + MAX_TRAILING_DELTA);
         }
-        refuse(params, "goodTillDate", "an order with trailingDelta takes none");
-        refuse(params, "quoteOrderQty", "an order with trailingDelta goes by quantity");
+        forbid(params, "goodTillDate", "an order with trailingDelta takes none");
+        forbid(params, "quoteOrderQty", "an order with trailingDelta goes by quantity");
         return delta;
     }
 
@@ -203,7 +203,7 @@ final class OrderParams
     /** A mandatory price. More decimals than the market has count as a tick size violation. */
     static long price(final Params params, final String name, final Instrument instrument)
     {
-        refuseFraction(
+        rejectFraction(
             params, name, instrument.priceScale(), instrument.quote().scale(), "PRICE_FILTER",
             "tickSize " + Decimals.toText(instrument.tickSize(), instrument.priceScale()));
         return params.mandatoryDecimal(name, instrument.priceScale());
@@ -212,14 +212,14 @@ final class OrderParams
     /** A mandatory quantity. More decimals than the market has count as a step size violation. */
     static long quantity(final Params params, final String name, final Instrument instrument)
     {
-        refuseFraction(
+        rejectFraction(
             params, name, instrument.quantityScale(), instrument.base().scale(), "LOT_SIZE",
             "stepSize " + Decimals.toText(instrument.lotSize(), instrument.quantityScale()));
         return params.mandatoryDecimal(name, instrument.quantityScale());
     }
 
     /** More decimals than even the asset has pass here, because Binance reports them as "too much precision". */
-    private static void refuseFraction(
+    private static void rejectFraction(
         final Params params,
         final String name,
         final int scale,
@@ -267,7 +267,7 @@ final class OrderParams
         {
             return params.mandatoryTimeNs("goodTillDate");
         }
-        refuse(params, "goodTillDate", "only with timeInForce GTD");
+        forbid(params, "goodTillDate", "only with timeInForce GTD");
         return OrderState.NONE;
     }
 
@@ -328,7 +328,7 @@ final class OrderParams
             "Data sent for parameter 'selfTradePreventionMode' is not valid.");
     }
 
-    static void refuse(final Params params, final String name, final String rule)
+    static void forbid(final Params params, final String name, final String rule)
     {
         if (params.has(name))
         {

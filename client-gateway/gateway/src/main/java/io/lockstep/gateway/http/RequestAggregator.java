@@ -22,9 +22,9 @@ final class RequestAggregator extends HttpObjectAggregator
     @Override
     protected void handleOversizedMessage(final ChannelHandlerContext context, final HttpMessage oversized)
     {
-        final DefaultFullHttpRequest refused =
+        final DefaultFullHttpRequest rejected =
             new DefaultFullHttpRequest(oversized.protocolVersion(), HttpMethod.POST, "/");
-        refused.setDecoderResult(DecoderResult.failure(new TooLongHttpContentException("body: too large")));
-        context.fireChannelRead(refused);
+        rejected.setDecoderResult(DecoderResult.failure(new TooLongHttpContentException("body: too large")));
+        context.fireChannelRead(rejected);
     }
 }

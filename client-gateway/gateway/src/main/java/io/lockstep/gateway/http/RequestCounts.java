@@ -15,10 +15,10 @@ public final class RequestCounts
 {
     private static final MetricList LIST = new MetricList();
     private static final Metric REQUESTS = LIST.counter("lockstep_gateway_requests_total",
-        "Requests by route and HTTP status. Without a route: those that have none, and those over a limit.",
+        "Requests by route and HTTP status. The route is empty for unknown paths and early rate limit rejects.",
         "route", "status");
     private static final Metric DURATIONS = LIST.histogram("lockstep_gateway_request_seconds",
-        "Time from a whole request to its answer, by what the route needs: open, read, trade, admin …", "kind");
+        "Time from a complete request to its response, by the route's permission: open, read, trade, admin …", "kind");
     private static final String NO_ROUTE = "";
 
     private final Map<Key, LongAdder> requests = new ConcurrentHashMap<>();

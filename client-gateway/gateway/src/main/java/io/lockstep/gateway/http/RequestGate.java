@@ -346,7 +346,7 @@ public final class RequestGate implements RequestDispatcher
         {
             throw ApiErrors.badRequest(
                 -1100, "Illegal characters found in a parameter.",
-                "body: must be one flat JSON object of strings, numbers, truths and lists of strings");
+                "body: must be one flat JSON object of strings, numbers, booleans and lists of strings");
         }
     }
 }

@@ -62,7 +62,7 @@ final class RequestMeter
     {
         if (null != address && (hasBody || !HEALTH_CHECKS.contains(call.path())))
         {
-            tellWeight(call, addressLimits.use(address, 1));
+            reportWeight(call, addressLimits.use(address, 1));
         }
     }
 
@@ -82,7 +82,7 @@ final class RequestMeter
             final int excess = bytes / BYTES_PER_WEIGHT - RequestWeights.of(call.method(), call.path(), call.params());
             if (excess > 0)
             {
-                tellWeight(call, addressLimits.add(call.address(), excess));
+                reportWeight(call, addressLimits.add(call.address(), excess));
             }
         }
     }
@@ -93,7 +93,7 @@ final class RequestMeter
         final int weight = RequestWeights.of(call.method(), call.path(), call.params());
         if (null != address && weight > 1)
         {
-            tellWeight(call, addressLimits.use(address, weight - 1));
+            reportWeight(call, addressLimits.use(address, weight - 1));
         }
         final Integer orders = NEW_ORDERS.get(call.path());
         if ("POST".equals(call.method()) && null != orders)
@@ -126,7 +126,7 @@ final class RequestMeter
                 .or(exchangeLimits.perDay(), exchange.inDay(accountId, nowNs) + orders)};
     }
 
-    private static void tellWeight(final HttpCall call, final long used)
+    private static void reportWeight(final HttpCall call, final long used)
     {
         call.header(HEADER + "USED-WEIGHT", used);
         call.header(HEADER + "USED-WEIGHT-1M", used);

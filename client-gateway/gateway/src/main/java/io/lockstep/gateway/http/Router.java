@@ -83,25 +83,25 @@ public final class Router
     /** Adds a public route. Paths match exactly. */
     public void open(final String method, final String path, final Handler handler)
     {
-        add(method, path, new Route(method + ' ' + path, null, false, ErrorStyle.DIALECT, handler));
+        add(method, path, new Route(method + ' ' + path, null, false, ErrorStyle.BINANCE, handler));
     }
 
     /** Adds a route that needs a signature. */
     public void signed(final String method, final String path, final Permission permission, final Handler handler)
     {
-        add(method, path, new Route(method + ' ' + path, permission, true, ErrorStyle.DIALECT, handler));
+        add(method, path, new Route(method + ' ' + path, permission, true, ErrorStyle.BINANCE, handler));
     }
 
     /** Adds a route that needs an API key but no signature. */
     public void unsigned(final String method, final String path, final Permission permission, final Handler handler)
     {
-        add(method, path, new Route(method + ' ' + path, permission, false, ErrorStyle.DIALECT, handler));
+        add(method, path, new Route(method + ' ' + path, permission, false, ErrorStyle.BINANCE, handler));
     }
 
     /** Adds a route of the legacy API, which needs a signature and has its own error format. */
-    public void ancestor(final String method, final String path, final Permission permission, final Handler handler)
+    public void legacy(final String method, final String path, final Permission permission, final Handler handler)
     {
-        add(method, path, new Route(method + ' ' + path, permission, true, ErrorStyle.ANCESTOR, handler));
+        add(method, path, new Route(method + ' ' + path, permission, true, ErrorStyle.LEGACY, handler));
     }
 
     Route find(final String method, final String path)

@@ -35,15 +35,15 @@ final class TransferResource
     {
         for (final String prefix : new String[]{"/api/v1/", "/api/v1/user/"})
         {
-            router.ancestor("POST", prefix + "transfer_in", Permission.CASHIER, (call) ->
+            router.legacy("POST", prefix + "transfer_in", Permission.CASHIER, (call) ->
                 move(call, "Transfer", ExchangeCommands::deposit));
-            router.ancestor("POST", prefix + "transfer_out", Permission.CASHIER, (call) ->
+            router.legacy("POST", prefix + "transfer_out", Permission.CASHIER, (call) ->
                 move(call, "Transfer", ExchangeCommands::withdraw));
-            router.ancestor("POST", prefix + "transfer", Permission.CASHIER, this::transferBetween);
-            router.ancestor("POST", prefix + "withdraw_hold", Permission.CASHIER, (call) ->
+            router.legacy("POST", prefix + "transfer", Permission.CASHIER, this::transferBetween);
+            router.legacy("POST", prefix + "withdraw_hold", Permission.CASHIER, (call) ->
                 move(call, "HoldWithdrawal", ExchangeCommands::holdWithdrawal));
-            router.ancestor("POST", prefix + "withdraw_settle", Permission.CASHIER, (call) -> complete(call, true));
-            router.ancestor("POST", prefix + "withdraw_release", Permission.CASHIER, (call) -> complete(call, false));
+            router.legacy("POST", prefix + "withdraw_settle", Permission.CASHIER, (call) -> complete(call, true));
+            router.legacy("POST", prefix + "withdraw_release", Permission.CASHIER, (call) -> complete(call, false));
         }
     }
 

@@ -24,12 +24,12 @@ public final class UnsentAnswers
 
     private static final Logger LOGGER = LoggerFactory.getLogger(UnsentAnswers.class);
 
-    private final Map<Long, Debtor> byAddress = new HashMap<>();
+    private final Map<Long, Backlog> byAddress = new HashMap<>();
     private final long maxBytes;
     private long bytes;
     private int count;
 
-    private static final class Debtor
+    private static final class Backlog
     {
         private final Map<ChannelFuture, Integer> writes = new LinkedHashMap<>();
         private long bytes;
@@ -52,7 +52,7 @@ public final class UnsentAnswers
         write.addListener((done) -> remove(address, write));
         for (final Channel channel : evicted)
         {
-            LOGGER.info("{} does not read its answers, and is dropped", channel.remoteAddress());
+            LOGGER.info("disconnecting slow client {}: too many unread response bytes", channel.remoteAddress());
             // Bypass the TLS handler, which would wait for the unread bytes before closing.
             channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));
         }
@@ -60,15 +60,15 @@ public final class UnsentAnswers
 
     private synchronized List<Channel> addAndEvict(final long address, final ChannelFuture write, final int length)
     {
-        final Debtor debtor = byAddress.computeIfAbsent(address, (key) -> new Debtor());
-        debtor.writes.put(write, length);
-        debtor.bytes += length;
+        final Backlog backlog = byAddress.computeIfAbsent(address, (key) -> new Backlog());
+        backlog.writes.put(write, length);
+        backlog.bytes += length;
         bytes += length;
         count++;
         final List<Channel> evicted = new ArrayList<>();
         while (bytes > maxBytes && count > 1)
         {
-            final Map.Entry<Long, Debtor> largest =
+            final Map.Entry<Long, Backlog> largest =
                 Collections.max(byAddress.entrySet(), Comparator.comparingLong((entry) -> entry.getValue().bytes));
             final ChannelFuture oldest = largest.getValue().writes.keySet().iterator().next();
             remove(largest.getKey(), oldest);
@@ -79,14 +79,14 @@ public final class UnsentAnswers
 
     private synchronized void remove(final long address, final ChannelFuture write)
     {
-        final Debtor debtor = byAddress.get(address);
-        final Integer length = null == debtor ? null : debtor.writes.remove(write);
+        final Backlog backlog = byAddress.get(address);
+        final Integer length = null == backlog ? null : backlog.writes.remove(write);
         if (null != length)
         {
-            debtor.bytes -= length;
+            backlog.bytes -= length;
             bytes -= length;
             count--;
-            if (debtor.writes.isEmpty())
+            if (backlog.writes.isEmpty())
             {
                 byAddress.remove(address);
             }

@@ -12,7 +12,7 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
     private final ConnectionUpgrade upgrade;
     private final OpenConnections connections;
     private final RequestHandler requests;
-    private boolean isRefused;
+    private boolean isRejected;
 
     UpgradeHandler(final ConnectionUpgrade upgrade, final OpenConnections connections, final RequestHandler requests)
     {
@@ -24,7 +24,7 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message)
     {
-        if (isRefused)
+        if (isRejected)
         {
             ReferenceCountUtil.release(message);
             return;
@@ -48,10 +48,10 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
                     }
                     return;
                 }
-                case REFUSED ->
+                case REJECTED ->
                 {
                     request.release();
-                    isRefused = true;
+                    isRejected = true;
                     return;
                 }
                 default ->

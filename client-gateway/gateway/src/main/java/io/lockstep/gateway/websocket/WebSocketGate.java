@@ -80,7 +80,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
         catch (final ApiException ex)
         {
             Handshake.reject(context, ex);
-            return Result.REFUSED;
+            return Result.REJECTED;
         }
     }
 

@@ -1,7 +1,7 @@
 import { group, trim } from './decimal.js';
 import { clock, element, setText } from './dom.js';
 
-/** Open orders, each with a button that cancels it, and below them those that have ended. */
+/** Open orders, each with a cancel button, followed by the closed ones. */
 export class OrdersPanel {
   #root;
   #body;
@@ -90,7 +90,7 @@ export class OrdersPanel {
   }
 }
 
-/** What the account has, and what its orders hold of it. */
+/** The account's free and locked balances. */
 export class BalancesPanel {
   #root;
   #body;

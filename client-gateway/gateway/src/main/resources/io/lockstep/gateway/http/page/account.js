@@ -5,11 +5,11 @@ const OPEN = new Set(['NEW', 'PENDING_NEW', 'PARTIALLY_FILLED']);
 const ENDED_KEPT = 20;
 
 /**
- * The orders and balances of the account that an API key belongs to: told by the account's stream, and asked for again
- * after each connection.
+ * The orders and balances of an API key's account. They are updated from the account's stream, and fetched again after
+ * each reconnect.
  *
- * It calls onOrders(open, ended), onBalances(balances), onState(state), and onProblem(text or null). Ended orders are
- * those that were open while the page was.
+ * It calls onOrders(open, ended), onBalances(balances), onState(state), and onProblem(text or null). Closed orders are
+ * listed only if they were open while the page was.
  */
 export class Account {
   #api;
@@ -33,7 +33,7 @@ export class Account {
     });
   }
 
-  /** Throws what the gateway refuses, so that a wrong key is told at once. */
+  /** Throws the gateway's error, so that a wrong key is reported at once. */
   async open() {
     await this.#api.readClock();
     await this.#load();
@@ -68,7 +68,7 @@ export class Account {
     return this.#balances.get(asset)?.free ?? '0';
   }
 
-  /** Subscribes first: what changes while the answers are under way is told by an event after them. */
+  /** Subscribes before fetching, so that an event reports any change made during the fetch. */
   async #follow() {
     const turn = ++this.#turn;
     const isWanted = () => turn === this.#turn && this.#channel.isOpen;

@@ -1,16 +1,16 @@
-/** Requests to the gateway over HTTP, and what it refuses. */
+/** The gateway's HTTP client and its errors. */
 
-/** The outcome of a request with this code is not known: it may have been done. */
+/** The error code for an unknown outcome: the request may have been applied. */
 const UNKNOWN_OUTCOME = -1007;
 
 /**
- * After so long without an answer the connection is given up. A browser keeps only six, and would wait for ever on those of
- * a gateway that has gone without a word. An order that had to wait for one of them is still young enough then.
+ * The request timeout. A browser keeps only six connections per host, and would wait forever on those of a gateway
+ * that has vanished. An order that queued behind one of them is still within its recvWindow after this time.
  */
 const QUESTION_TIMEOUT_MS = 4_000;
 const CHANGE_TIMEOUT_MS = 30_000;
 
-/** What the gateway refused, in its own words. */
+/** An error response of the gateway. */
 export class Refusal extends Error {
   constructor(status, { code, msg, detail }) {
     super(detail ? `${msg}\n${detail}` : msg);
@@ -44,7 +44,7 @@ export class Api {
     return this.#send(method, path, `${query}&routeSignature=${signature}`, { 'X-MBX-APIKEY': signer.apiKey });
   }
 
-  /** The gateway refuses requests whose time is off, and this machine's clock may be. */
+  /** The gateway rejects a request whose timestamp is off, and this machine's clock may be wrong. */
   async readClock() {
     const sentAtMs = Date.now();
     const { serverTime } = await this.get('time');

@@ -78,7 +78,7 @@ export class BookPanel {
       `Spread ${group(toText(book.asks[0][0] - book.bids[0][0], this.#market.priceScale))}` : 'One side is empty');
   }
 
-  /** Rows are used again, so that the focus stays where it is. The first is the best; the style turns the asks. */
+  /** Rows are reused, which preserves the focus. The best level is first; the style sheet reverses the asks. */
   #renderSide(side, levels, deepest) {
     while (side.children.length > levels.length) {
       side.lastChild.remove();

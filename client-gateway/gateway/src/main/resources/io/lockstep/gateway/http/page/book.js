@@ -4,8 +4,8 @@ const byPriceUp = (a, b) => (a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0);
 const byPriceDown = (a, b) => byPriceUp(b, a);
 
 /**
- * One market's order book, kept from a snapshot and the updates after it. Prices and quantities are whole units.
- * Updates that come before the snapshot wait for it.
+ * One market's order book, built from a snapshot and later updates. Prices and quantities are integers in minor units.
+ * Updates that arrive before the snapshot are buffered.
  */
 export class Book {
   #priceScale;
@@ -33,13 +33,13 @@ export class Book {
     return this.#sorted.asks ??= [...this.#sides.asks].sort(byPriceUp);
   }
 
-  /** Begin again with the next snapshot. The levels stay until it comes. */
+  /** Waits for a new snapshot. The current levels stay until it arrives. */
   restart() {
     this.#lastUpdateId = null;
     this.#waiting = [];
   }
 
-  /** Answers whether the book goes on; if not, it is too old for the updates that came, and a newer one is needed. */
+  /** Returns false if the snapshot is older than the buffered updates, so that a newer one is needed. */
   onSnapshot(snapshot) {
     const next = this.#waiting.find((update) => update.u > snapshot.lastUpdateId);
     if (next && next.U > snapshot.lastUpdateId + 1) {
@@ -55,7 +55,7 @@ export class Book {
     return waiting.every((update) => this.onUpdate(update));
   }
 
-  /** Answers whether the book goes on; if not, an update is missing, and the book needs another snapshot. */
+  /** Returns false if an update is missing, so that a new snapshot is needed. */
   onUpdate(update) {
     if (!this.isReady) {
       this.#waiting.push(update);
@@ -89,8 +89,8 @@ export class Book {
 }
 
 /**
- * Levels put together into steps of price, with the sum from the best on: [price, quantity, sum]. Bids are rounded down
- * and asks up, so that no level looks better than it is.
+ * Groups levels into price steps, with the cumulative quantity from the best level: [price, quantity, sum]. Bids are
+ * rounded down and asks up, so that no level looks better than it is.
  */
 export function steps(levels, step, isAsk, limit) {
   const rows = [];

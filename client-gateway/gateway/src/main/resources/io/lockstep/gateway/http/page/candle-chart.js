@@ -19,7 +19,7 @@ const VOLUME_SHARE = 0.18;
 const MIN_PITCH = 2;
 const MAX_PITCH = 40;
 const LABEL_GAP = 80;
-/** Of the last price's label, which stands on the axis. */
+/** The size of the last price's label on the axis. */
 const LAST_HEIGHT = 18;
 
 /** Candles with their volume. Drag or scroll to move, wheel or + and - to zoom, arrow keys to read single candles. */
@@ -34,14 +34,14 @@ export class CandleChart {
   #candles = null;
   /** Pixels from candle to candle. */
   #pitch = 7;
-  /** How many candles after the last one that is shown. */
+  /** The number of candles after the last visible one. */
   #hidden = 0;
   #chosen = null;
   #isAtBeginning = false;
   #dragX = null;
   #draw = eachFrame(() => this.#render());
 
-  /** onOlder(timeMs) is asked for the candles before a time; it answers whether there are any. */
+  /** onOlder(timeMs) loads the candles before a time, and returns whether there are any. */
   constructor(root, onOlder) {
     this.#canvas = root.querySelector('canvas');
     this.#readout = root.querySelector('.readout');
@@ -67,14 +67,14 @@ export class CandleChart {
     this.#draw();
   }
 
-  /** All candles anew. */
+  /** Replaces all candles. */
   reset(candles) {
     this.#candles = candles;
     this.#isAtBeginning = false;
     this.#draw();
   }
 
-  /** The newest candle again, or the next one. Times without trades in between have candles too. */
+  /** Updates the newest candle or appends the next. Intervals without trades in between get candles too. */
   add(candle) {
     if (!this.#candles) {
       return;
@@ -160,7 +160,7 @@ export class CandleChart {
     }
   }
 
-  /** Shows a candle that the keys went to, also when it was out of sight. */
+  /** Shows the candle selected by keyboard, scrolling to it if necessary. */
   #read(index) {
     const { firstIndex, lastIndex } = this.#frame();
     if (index < firstIndex || index > lastIndex) {

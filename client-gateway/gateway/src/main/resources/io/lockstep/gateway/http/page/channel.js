@@ -5,10 +5,10 @@ const MAX_DELAY_MS = 10_000;
 const HEARTBEAT_MS = 10_000;
 
 /**
- * A WebSocket that answers requests and tells events. A lost connection comes back by itself; a silent one is given up.
+ * A WebSocket for requests and events. It reconnects when the connection is lost or silent.
  *
- * It calls onState('connecting' | 'open' | 'waiting' | 'closed'), onOpen() for what must be asked again each time,
- * and onEvent(message).
+ * It calls onState('connecting' | 'open' | 'waiting' | 'closed'), onOpen() after each connect so that the caller can
+ * resubscribe, and onEvent(message).
  */
 export class Channel {
   #url;
@@ -49,7 +49,7 @@ export class Channel {
     this.#listener.onState('closed');
   }
 
-  /** Do not wait any longer for the next attempt. */
+  /** Reconnects now, without waiting for the back-off. */
   hurry() {
     if (this.#socket === null && this.#timer !== null) {
       this.open();
@@ -83,7 +83,7 @@ export class Channel {
     }
   }
 
-  /** One that was not answered since the last beat means that nobody is there. */
+  /** A heartbeat that is still unanswered at the next one means that the connection is dead. */
   #beat() {
     if (this.#answers.has('beat')) {
       this.#onLost();

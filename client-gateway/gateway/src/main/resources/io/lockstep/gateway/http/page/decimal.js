@@ -4,7 +4,7 @@ const PLAIN = /^(\d+)(?:\.(\d+))?$/;
 const TYPED = /^(?:\d+\.?\d*|\.\d+)$/;
 const THIN_SPACE = '\u202f';
 
-/** How many digits stand behind the point. */
+/** The number of decimals. */
 export function scaleOf(text) {
   const point = text.indexOf('.');
   return point < 0 ? 0 : text.length - point - 1;
@@ -41,8 +41,8 @@ export function group(text) {
 }
 
 /**
- * What somebody typed or pasted, as the exchange wants it. Spaces between digits are fine. A comma is not: for some it
- * separates thousands, for others decimals.
+ * Normalises user input. Spaces between digits are allowed. A comma is not, because it separates thousands in some
+ * locales and decimals in others.
  */
 export function readAmount(text, name) {
   const amount = text.replace(/\s/g, '');
@@ -61,7 +61,7 @@ export function multiply(a, b) {
   return toText(toUnits(a, scaleOf(a)) * toUnits(b, scaleOf(b)), scale);
 }
 
-/** How many whole steps of quantity an amount buys at a price; never more than it can pay. */
+/** The quantity, in whole steps, that an amount buys at a price; rounded down. */
 export function quantityFor(amount, price, step) {
   const scale = Math.max(scaleOf(amount), scaleOf(price) + scaleOf(step));
   const costOfStep = toUnits(multiply(price, step), scale);

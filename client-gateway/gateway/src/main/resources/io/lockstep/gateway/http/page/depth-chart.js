@@ -5,7 +5,7 @@ import { Plot, roundNumbers } from './plot.js';
 const AXIS_HEIGHT = 18;
 const LEVELS = 200;
 
-/** How much stands on each side up to each price. */
+/** The cumulative depth of each side by price. */
 export class DepthChart {
   #canvas;
   #readout;

@@ -41,7 +41,7 @@ export function eachFrame(draw) {
 
 const pad = (number) => String(number).padStart(2, '0');
 
-/** The time of day, as wide for every time. */
+/** The time of day, at a fixed width. */
 export function clock(timeMs) {
   const time = new Date(timeMs);
   return [time.getHours(), time.getMinutes(), time.getSeconds()].map(pad).join(':');

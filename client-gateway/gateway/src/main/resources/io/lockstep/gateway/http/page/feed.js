@@ -7,8 +7,8 @@ const CANDLES = 1_000;
 const SNAPSHOT_PAUSE_MS = 100;
 
 /**
- * Keeps what is shown of one market up to date: subscribes first, then asks for what was before, and asks again after a
- * lost connection.
+ * Keeps one market's data current: it subscribes first and then fetches the history, and repeats both after a
+ * reconnect.
  *
  * It calls onBook(book), onTrades(trades), onCandles(candles, isFresh), onDay(day), and onProblem(text or null).
  */
@@ -20,7 +20,7 @@ export class Feed {
   #interval = null;
   #book = null;
   #subscribed = new Set();
-  /** What was asked for an earlier market must not be shown for this one. */
+  /** Responses for a previously selected market must not be shown for this one. */
   #turn = 0;
 
   constructor(api, channel, listener) {
@@ -51,7 +51,7 @@ export class Feed {
     });
   }
 
-  /** Those before a time, the oldest first; none when that is the beginning, or when they are not kept. */
+  /** The candles before a time, oldest first; empty if there are none or they were evicted. */
   async loadOlderCandles(timeMs) {
     try {
       return await this.#candles({ endTime: timeMs - 1 });
@@ -100,7 +100,7 @@ export class Feed {
     return ['depth@100ms', 'trade', 'ticker', `kline_${this.#interval}`].map((kind) => `${symbol}@${kind}`);
   }
 
-  /** What is wanted may change while the answers are under way. */
+  /** The selection may change while requests are in flight. */
   async #subscribe() {
     const subscribed = this.#subscribed;
     const missing = this.#wanted.filter((stream) => !subscribed.has(stream));
@@ -115,7 +115,7 @@ export class Feed {
     }
   }
 
-  /** Until something else is shown. A lost connection begins anew when it is back. */
+  /** Retries until the selection changes. A reconnect starts over. */
   #retry(turn, load) {
     return persist(load, () => turn === this.#turn && this.#channel.isOpen, this.#listener.onProblem);
   }

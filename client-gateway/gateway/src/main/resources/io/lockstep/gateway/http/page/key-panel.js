@@ -1,13 +1,13 @@
 import { canSign, createSigner } from './signer.js';
 
-/** Takes an API key. What is typed leaves the fields at once; only the browser's key store keeps the secret. */
+/** The API key form. The fields are cleared at once; only the browser's key store keeps the secret. */
 export class KeyPanel {
   #form;
   #connected;
   #message;
   #onSigner;
 
-  /** onSigner takes a signer, or null to sign out; it may throw what is wrong. */
+  /** onSigner receives a signer, or null to sign out. It may throw an error to display. */
   constructor(root, onSigner) {
     this.#form = root.querySelector('form');
     this.#connected = root.querySelector('.connected');
@@ -26,7 +26,7 @@ export class KeyPanel {
     this.#connected.querySelector('button').addEventListener('click', () => this.#leave());
   }
 
-  /** A key file has both in one line, key:secret. Whoever types it goes on in the other field. */
+  /** A key file has one line, key:secret. After the colon, typing continues in the secret's field. */
   #split(field) {
     const colon = field.value.indexOf(':');
     if (colon > 0) {

@@ -15,7 +15,7 @@ import { TicketPanel } from './ticket-panel.js';
 
 const STATES = { connecting: 'Connecting', open: 'Live', waiting: 'Not connected, trying again', closed: 'Closed' };
 const RETRY_MS = 2_000;
-/** Markets are made, halted and opened while people look. */
+/** The refresh interval: markets may be created, halted and opened while the page is open. */
 const MARKETS_MS = 60_000;
 
 const base = new URL('.', location.href);
@@ -125,7 +125,7 @@ async function loadMarkets() {
   }
 }
 
-/** Until there is a market to show. */
+/** Retries until there is a market to show. */
 async function start() {
   try {
     await loadMarkets();

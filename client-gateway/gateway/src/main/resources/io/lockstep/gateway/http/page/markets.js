@@ -1,6 +1,6 @@
 import { scaleOf } from './decimal.js';
 
-/** What the page needs to know of each market of exchangeInfo. */
+/** The fields that the page needs from each market in exchangeInfo. */
 export function readMarkets(exchangeInfo) {
   return exchangeInfo.symbols.map((symbol) => {
     const filters = Object.fromEntries(symbol.filters.map((filter) => [filter.filterType, filter]));

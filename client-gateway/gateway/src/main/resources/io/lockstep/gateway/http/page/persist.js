@@ -4,8 +4,8 @@ const MAX_PAUSE_MS = 5_000;
 export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
- * Tries again until it works, or until it is not wanted any more. A gateway that has just started refuses much at first.
- * onProblem takes the reason, and null when it is over.
+ * Retries until success or until the result is no longer wanted, because a gateway that has just started rejects many
+ * requests. onProblem receives the reason, and null on recovery.
  */
 export async function persist(action, isWanted, onProblem) {
   for (let pauseMs = FIRST_PAUSE_MS; isWanted(); pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {

@@ -1,4 +1,4 @@
-/** What both charts draw on: a canvas as fine as the screen, the style sheet's colours, an axis of round numbers. */
+/** The canvas that both charts share: device resolution, the style sheet's colours, and round axis ticks. */
 
 const ROUND = [1, 2, 2.5, 5, 10];
 
@@ -30,7 +30,7 @@ export class Plot {
   }
 }
 
-/** Round numbers between two values, about so many, and apart by the least step or more. */
+/** About the given count of round ticks between two values, at least the minimum step apart. */
 export function roundNumbers(from, to, count, leastStep) {
   const rough = Math.max(leastStep, (to - from) / Math.max(1, count));
   if (!(rough > 0)) {

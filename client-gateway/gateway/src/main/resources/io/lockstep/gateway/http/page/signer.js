@@ -3,7 +3,7 @@
 const PEM = /-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\s]+)-----END PRIVATE KEY-----/;
 const encoder = new TextEncoder();
 
-/** Browsers sign only on pages that nobody could have changed on the way. */
+/** Browsers offer Web Crypto only in a secure context. */
 export function canSign() {
   return globalThis.isSecureContext === true && globalThis.crypto?.subtle !== undefined;
 }

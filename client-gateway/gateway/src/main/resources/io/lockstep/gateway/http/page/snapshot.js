@@ -1,4 +1,4 @@
-/** What all processes told at one time, in the words of an operator. */
+/** The metrics of all processes at one time, summarised for an operator. */
 
 const ROLES = ['follower', 'candidate', 'leader'];
 const SINK_STATES = ['works', 'tries again', 'halted', 'another bridge writes', 'paused'];
@@ -79,7 +79,7 @@ class Process {
     return orDash(this.heapShare, share.format);
   }
 
-  /** Of the fullest disk that holds data. */
+  /** The usage of the fullest data disk. */
   get diskShare() {
     const free = this.series('lockstep_disk_free_bytes', 'folder').filter(([folder]) => folder !== 'aeron.dir');
     return Math.min(...free.map(([folder, bytes]) => (

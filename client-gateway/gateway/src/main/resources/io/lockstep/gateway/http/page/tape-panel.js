@@ -20,7 +20,7 @@ export class TapePanel {
     this.#draw();
   }
 
-  /** In any order, and some perhaps twice. */
+  /** Trades may arrive in any order, and more than once. */
   add(trades) {
     const known = new Map([...this.#trades, ...trades].map((trade) => [trade.id, trade]));
     this.#trades = [...known.values()].sort((a, b) => b.id - a.id).slice(0, KEPT);

@@ -22,7 +22,7 @@ export class TicketPanel {
   #market = null;
   #account = null;
   #isSending = false;
-  /** The order whose fate is unknown. Sent again unchanged it keeps its id, and so is placed once at most. */
+  /** The order whose outcome is unknown. A retry keeps its id, so it is placed at most once. */
   #unsure = null;
   #questionPauseMs;
 
@@ -96,7 +96,7 @@ export class TicketPanel {
     return FIELDS[this.#type].includes(name);
   }
 
-  /** Shows the fields of the type, and says on the button what it will do. */
+  /** Shows the order type's fields, and labels the button with its action. */
   #arrange() {
     for (const name of ['price', 'stopPrice', 'timeInForce']) {
       this.#field(name).closest('label').hidden = !this.#has(name);
@@ -136,7 +136,7 @@ export class TicketPanel {
     }
   }
 
-  /** A share of what is free. */
+  /** Sets the quantity to a share of the free balance. */
   #take(percent) {
     if (!this.#account) {
       this.#tell('Connect a key first.', true);
