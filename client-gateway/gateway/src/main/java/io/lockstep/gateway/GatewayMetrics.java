@@ -3,7 +3,7 @@ package io.lockstep.gateway;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
-import io.lockstep.gateway.http.RequestCounts;
+import io.lockstep.gateway.http.RequestMetrics;
 import io.lockstep.gateway.model.HeapEstimate;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
@@ -52,20 +52,20 @@ final class GatewayMetrics
 
     static
     {
-        LIST.addAll(RequestCounts.all()).addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
+        LIST.addAll(RequestMetrics.all()).addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
 
     private final GatewayConfiguration configuration;
     private final ClusterAgent agent;
     private final ClusterConnection connection;
-    private final RequestCounts requests;
+    private final RequestMetrics requests;
     private final ProcessMetrics process;
 
     GatewayMetrics(
         final GatewayConfiguration configuration,
         final ClusterAgent agent,
         final ClusterConnection connection,
-        final RequestCounts requests)
+        final RequestMetrics requests)
     {
         this.configuration = configuration;
         this.agent = agent;

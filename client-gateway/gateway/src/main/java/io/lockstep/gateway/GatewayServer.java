@@ -4,10 +4,10 @@ import ch.qos.logback.classic.LoggerContext;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.http.GatewayRoutes;
-import io.lockstep.gateway.http.HistoryPages;
+import io.lockstep.gateway.http.GatewayWarmUp;
+import io.lockstep.gateway.http.HistoryPager;
 import io.lockstep.gateway.http.HttpServer;
-import io.lockstep.gateway.http.OverviewResource;
-import io.lockstep.gateway.http.Rehearsal;
+import io.lockstep.gateway.http.OperationsResource;
 import io.lockstep.gateway.http.RequestGate;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeys;
@@ -110,13 +110,13 @@ public final class GatewayServer implements AutoCloseable
             final ListenKeys listenKeys = new ListenKeys(SystemEpochClock.INSTANCE);
             final RequestGate gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
-                new HistoryPages(storedHistory, historyExecutor), configuration.venue(), epochMicros);
+                new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros);
             webSockets = new WebSocketGate(
                 hub, new StreamNames(agent, hub, listenKeys), gate, configuration.webSocketLimits(), epochMicros);
             final GatewayMetrics metrics = new GatewayMetrics(configuration, agent, opened, gate.counts());
             final Supplier<String> metricsText = () -> metrics.text(webSockets.size());
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
-            gate.addRoutes(new OverviewResource(
+            gate.addRoutes(new OperationsResource(
                 configuration.watchedProcesses(), metricsText, fileExecutor, epochMicros)::addTo);
             server = new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), configuration.eventLoops(),
@@ -143,7 +143,7 @@ public final class GatewayServer implements AutoCloseable
         final long beginNs = System.nanoTime();
         try
         {
-            final int answered = Rehearsal.run(orders, WARM_UP_TIMEOUT_NS, SystemNanoClock.INSTANCE);
+            final int answered = GatewayWarmUp.run(orders, WARM_UP_TIMEOUT_NS, SystemNanoClock.INSTANCE);
             LOGGER.info("JIT warm-up served {} requests in {} ms", answered, (System.nanoTime() - beginNs) / 1_000_000);
         }
         catch (final Exception ex)

@@ -20,10 +20,10 @@ final class AdmissionControl
 
     private final AtomicIntegerArray byLane = new AtomicIntegerArray(LANES.length);
     private final AtomicIntegerArray byClient = new AtomicIntegerArray(LANES.length * CLIENT_SLOTS);
-    private final WaitingLine concurrencyLimit;
+    private final AdaptiveConcurrencyLimit concurrencyLimit;
     private final int maxInFlight;
 
-    AdmissionControl(final int maxInFlight, final WaitingLine concurrencyLimit)
+    AdmissionControl(final int maxInFlight, final AdaptiveConcurrencyLimit concurrencyLimit)
     {
         this.maxInFlight = maxInFlight;
         this.concurrencyLimit = concurrencyLimit;

@@ -47,7 +47,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     private static final String NO_ROOM = "the cluster is not accepting commands (back pressure or no leader)";
 
     private final ModelFeed feed = new ModelFeed();
-    private final CommandAnswers answers = new CommandAnswers(feed.model(), this::finish);
+    private final OutcomeAssembler answers = new OutcomeAssembler(feed.model(), this::finish);
     private final ManyToOneConcurrentArrayQueue<PendingRequest> queue;
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
     /** The ordering keys that met back pressure in this pass over {@link #unsent}. */
@@ -56,7 +56,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
     private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
     private final Histogram commandDurations = new Histogram();
-    private final WaitingLine concurrencyLimit;
+    private final AdaptiveConcurrencyLimit concurrencyLimit;
     private final AdmissionControl admission;
     private final long sendTimeoutNs;
     private final long readTimeoutNs;
@@ -85,7 +85,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         final NanoClock clock,
         final LongSupplier epochMicros)
     {
-        this.concurrencyLimit = new WaitingLine(maxInFlight, maxWaitNs);
+        this.concurrencyLimit = new AdaptiveConcurrencyLimit(maxInFlight, maxWaitNs);
         this.admission = new AdmissionControl(maxInFlight, concurrencyLimit);
         this.sendTimeoutNs = sendTimeoutNs;
         this.readTimeoutNs = readTimeoutNs;
@@ -515,7 +515,7 @@ public final class ClusterAgent implements Agent, ClusterPort
             commandDurations.record(durationNs);
             concurrencyLimit.onAnswer(durationNs, admission.trading(), clock.nanoTime());
         }
-        CommandLog.write(request.command, outcome, durationNs);
+        CommandLogger.write(request.command, outcome, durationNs);
         request.result.complete(outcome);
     }
 }

@@ -68,9 +68,9 @@ public final class ClusterConnection implements AutoCloseable
                     AdmissionControl.totalCapacity(settings.maxInFlight()) + 1, MAX_CLIENT_IN_FLIGHT)));
             final ExchangeClient session = client;
             final ModelLoader loader = new ModelLoader(
-                settings.modelFile(), new ClusterSnapshots(settings, driver.aeronDirectoryName(), key)::newest,
+                settings.modelFile(), new SnapshotFetcher(settings, driver.aeronDirectoryName(), key)::newest,
                 ModelLoader.MAX_EVENTS_TO_READ);
-            events = new RestoredFeed(
+            events = new RestoringEventFeed(
                 agent.feed(), loader, new ModelSaver(settings.modelFile()),
                 (checkpoint, handler) -> new EventTailFeed(EventTail.launch(new EventTail.Context()
                     .archives(settings.archives())

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
-import io.lockstep.gateway.cluster.ModelStart.Source;
+import io.lockstep.gateway.cluster.ModelStartPoint.Source;
 import io.lockstep.gateway.model.HeapEstimate;
 import io.lockstep.gateway.model.SnapshotModel;
 import org.slf4j.Logger;
@@ -29,7 +29,7 @@ final class ModelLoader implements AutoCloseable
     /** The source of the nodes' snapshots. */
     interface Snapshots
     {
-        /** As {@link ClusterSnapshots#newest}. */
+        /** As {@link SnapshotFetcher#newest}. */
         SnapshotModel newest(long minEventSeq, BooleanSupplier isStopped);
     }
 
@@ -38,7 +38,7 @@ final class ModelLoader implements AutoCloseable
     private final long maxEventsToRead;
     private final long maxHeapBytes;
     private final Set<Source> rejected = EnumSet.noneOf(Source.class);
-    private final AtomicReference<ModelStart> found = new AtomicReference<>();
+    private final AtomicReference<ModelStartPoint> found = new AtomicReference<>();
     private Thread thread;
     private volatile boolean isClosed;
 
@@ -65,13 +65,13 @@ final class ModelLoader implements AutoCloseable
     }
 
     /** Takes the start point; null while it is still loading, and after it has been taken. */
-    ModelStart poll()
+    ModelStartPoint poll()
     {
         return found.getAndSet(null);
     }
 
     /** Rules out the start point's source and looks for another. Returns false if no source is left. */
-    boolean reject(final ModelStart start, final String reason)
+    boolean reject(final ModelStartPoint start, final String reason)
     {
         LOGGER.warn("the read model cannot begin with {}: {}", textOf(start), reason);
         final boolean isNew = rejected.add(start.source());
@@ -84,7 +84,7 @@ final class ModelLoader implements AutoCloseable
 
     private void run()
     {
-        final ModelStart start = find();
+        final ModelStartPoint start = find();
         if (!isClosed)
         {
             LOGGER.info("the read model begins with {}", textOf(start));
@@ -99,20 +99,20 @@ final class ModelLoader implements AutoCloseable
     }
 
     /** The file's header decides between file and snapshot, so that the heap need not hold both. */
-    private ModelStart find()
+    private ModelStartPoint find()
     {
         final Checkpoint saved = rejected.contains(Source.FILE) ? null : savedCheckpoint();
         if (null != saved)
         {
             final SnapshotModel newer = snapshot(saved.eventSeq() + 1 + maxEventsToRead);
-            final ModelStart start = null == newer ? ofFile() : ofSnapshot(newer, true);
+            final ModelStartPoint start = null == newer ? ofFile() : ofSnapshot(newer, true);
             if (null != start)
             {
                 return start;
             }
         }
         final SnapshotModel snapshot = snapshot(rejected.contains(Source.FIRST_EVENT) ? 1 : maxEventsToRead);
-        return null == snapshot ? ModelStart.ofFirstEvent() : ofSnapshot(snapshot, false);
+        return null == snapshot ? ModelStartPoint.ofFirstEvent() : ofSnapshot(snapshot, false);
     }
 
     private Checkpoint savedCheckpoint()
@@ -133,12 +133,12 @@ final class ModelLoader implements AutoCloseable
         LOGGER.warn("ignoring the unreadable read model file {}: {}", file, cause.toString());
     }
 
-    private ModelStart ofFile()
+    private ModelStartPoint ofFile()
     {
         try
         {
             final ModelFile.Content content = ModelFile.read(file);
-            return new ModelStart(
+            return new ModelStartPoint(
                 Source.FILE, content.model(), content.checkpoint(), content.last(), content.lastHash(), null);
         }
         catch (final IOException | RuntimeException ex)
@@ -149,21 +149,21 @@ final class ModelLoader implements AutoCloseable
     }
 
     /** The history before a snapshot is read into a second model, if the heap holds one. */
-    private ModelStart ofSnapshot(final SnapshotModel snapshot, final boolean hasFile)
+    private ModelStartPoint ofSnapshot(final SnapshotModel snapshot, final boolean hasFile)
     {
         final long bytes = snapshot.model().heapBytes();
-        ModelStart past = null;
+        ModelStartPoint past = null;
         if (fitsHeap(2 * bytes))
         {
             past = hasFile && fitsHeap(bytes + HEAP_PER_FILE_BYTE * file.toFile().length()) ? ofFile() : null;
-            past = null == past || past.model().isHistoryMissing() ? ModelStart.ofFirstEvent() : past;
+            past = null == past || past.model().isHistoryMissing() ? ModelStartPoint.ofFirstEvent() : past;
         }
         else
         {
             LOGGER.warn("not backfilling the history before the snapshot: a second model needs a heap of {} MB",
                 HeapEstimate.neededBytes(2 * bytes) >> 20);
         }
-        return new ModelStart(
+        return new ModelStartPoint(
             Source.SNAPSHOT, snapshot.model(),
             new Checkpoint(snapshot.eventSeq(), snapshot.eventPosition(), snapshot.chainHash()), 0, 0, past);
     }
@@ -181,7 +181,7 @@ final class ModelLoader implements AutoCloseable
         }
     }
 
-    private String textOf(final ModelStart start)
+    private String textOf(final ModelStartPoint start)
     {
         return switch (start.source())
         {

@@ -60,10 +60,10 @@ final class ModelSaver implements AutoCloseable
     }
 
     /** Records the model's start point. */
-    void begin(final ModelStart start)
+    void begin(final ModelStartPoint start)
     {
         neededEventSeq = start.checkpoint().eventSeq() + 1;
-        savedEventSeq = ModelStart.Source.FILE == start.source() ? neededEventSeq : NOTHING;
+        savedEventSeq = ModelStartPoint.Source.FILE == start.source() ? neededEventSeq : NOTHING;
     }
 
     /** Call it between commands. Returns the work count. */

@@ -26,9 +26,9 @@ final class AccountResource
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
-    private final HistoryPages history;
+    private final HistoryPager history;
 
-    AccountResource(final ClusterPort port, final HistoryPages history)
+    AccountResource(final ClusterPort port, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

@@ -40,7 +40,7 @@ final class ApiKeyResource
     private final ClusterFacade cluster;
     private final ApiKeyFile keys;
     private final Executor fileExecutor;
-    private final KeyChangeLog changes = new KeyChangeLog();
+    private final KeyChangeDeduplicator changes = new KeyChangeDeduplicator();
 
     /** A change of the key file. It blocks, and returns the response. */
     private interface Change

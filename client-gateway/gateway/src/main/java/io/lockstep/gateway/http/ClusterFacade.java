@@ -78,8 +78,8 @@ final class ClusterFacade
     {
         return readOrElse(
             call,
-            (model) -> Refusals.error(command, outcome, request, port.referenceData(), model),
-            () -> Refusals.error(command, outcome, request, port.referenceData(), null));
+            (model) -> RejectExplainer.error(command, outcome, request, port.referenceData(), model),
+            () -> RejectExplainer.error(command, outcome, request, port.referenceData(), null));
     }
 
     /**

@@ -20,7 +20,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
     private final HttpDecoderConfig decoder = new HttpDecoderConfig()
         .setMaxInitialLineLength(MAX_LINE_BYTES)
         .setMaxHeaderSize(MAX_HEADER_BYTES);
-    private final OpenConnections connections;
+    private final ConnectionLimiter connections;
     private final int maxBodyBytes;
     private final RequestDispatcher dispatcher;
     private final SslContext tls;
@@ -39,7 +39,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
         final SslContext tls,
         final ConnectionUpgrade upgrade)
     {
-        this.connections = new OpenConnections(limits.total(), limits.perAddress());
+        this.connections = new ConnectionLimiter(limits.total(), limits.perAddress());
         this.maxBodyBytes = limits.maxBodyBytes();
         this.dispatcher = dispatcher;
         this.tls = tls;

@@ -28,25 +28,25 @@ public final class GatewayRoutes
         final Executor fileExecutor,
         final ListenKeys listenKeys,
         final RateLimits limits,
-        final HistoryPages history,
+        final HistoryPager history,
         final String venue,
         final LongSupplier epochMicros)
     {
         final Router router = new Router();
-        final RequestMeter meter = new RequestMeter(
+        final RequestRateLimiter meter = new RequestRateLimiter(
             limits, () -> epochMicros.getAsLong() / 1_000, port::orderRates);
-        final ClientOrderIds clientOrderIds = new ClientOrderIds();
+        final ClientOrderIdGenerator clientOrderIds = new ClientOrderIdGenerator();
         final OrderParams orderParams = new OrderParams(clientOrderIds);
         new HealthResource(port).addTo(router);
-        new DocumentResource().addTo(router);
-        new PageResource(port).addTo(router);
+        new ApiSpecResource().addTo(router);
+        new WebPageResource(port).addTo(router);
         new MarketResource(port, meter, epochMicros).addTo(router);
         new TradesResource(port, history).addTo(router);
         new TransparencyResource(port, history, venue, epochMicros).addTo(router);
         new CandleResource(port, epochMicros).addTo(router);
         new TickerResource(port, epochMicros).addTo(router);
         new WalletResource(port).addTo(router);
-        new AbsentResource().addTo(router);
+        new StubResource().addTo(router);
         new WalletHistoryResource(port, history, epochMicros).addTo(router);
         final OrderResource orders = new OrderResource(port, orderParams, history);
         orders.addTo(router);
@@ -57,10 +57,10 @@ public final class GatewayRoutes
         new AmendmentResource(port).addTo(router);
         new AccountResource(port, history).addTo(router);
         new ListenKeyResource(listenKeys, keys).addTo(router);
-        new AncestorResource(port, clientOrderIds, history).addTo(router);
+        new LegacyResource(port, clientOrderIds, history).addTo(router);
         new TransferResource(port).addTo(router);
         new AdminResource(port).addTo(router);
-        new CreationResource(port).addTo(router);
+        new AdminCreateResource(port).addTo(router);
         new ApiKeyResource(port, keys, fileExecutor).addTo(router);
         new AdminChangeResource(port).addTo(router);
         return new RequestGate(router, keys, meter, port::isBusy, epochMicros);

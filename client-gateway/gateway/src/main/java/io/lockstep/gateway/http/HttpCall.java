@@ -49,7 +49,7 @@ public final class HttpCall
     private final DeferredHandOff handOff;
     private final AtomicBoolean isAnswered = new AtomicBoolean();
     private ErrorStyle errorStyle = ErrorStyle.BINANCE;
-    private AnswerTimes answerTimes = AnswerTimes.MILLISECOND;
+    private ResponseTimeUnit answerTimes = ResponseTimeUnit.MILLISECOND;
     private String acceptedTypes = "";
     private ApiKey key;
     private Supplier<byte[]> signedBytes;
@@ -376,7 +376,7 @@ public final class HttpCall
         return key.key().equals(other.key());
     }
 
-    void answerTimes(final AnswerTimes unit)
+    void answerTimes(final ResponseTimeUnit unit)
     {
         answerTimes = unit;
     }

@@ -26,11 +26,11 @@ final class MarketResource
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
-    private final DepthAnswers depthAnswers = new DepthAnswers();
-    private final RequestMeter meter;
+    private final DepthCache depthAnswers = new DepthCache();
+    private final RequestRateLimiter meter;
     private final LongSupplier epochMicros;
 
-    MarketResource(final ClusterPort port, final RequestMeter meter, final LongSupplier epochMicros)
+    MarketResource(final ClusterPort port, final RequestRateLimiter meter, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

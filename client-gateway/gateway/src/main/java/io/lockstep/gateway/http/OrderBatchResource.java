@@ -22,9 +22,9 @@ final class OrderBatchResource
 
     private final SymbolResolver symbols;
     private final OrderResource orders;
-    private final RequestMeter meter;
+    private final RequestRateLimiter meter;
 
-    OrderBatchResource(final ClusterPort port, final OrderResource orders, final RequestMeter meter)
+    OrderBatchResource(final ClusterPort port, final OrderResource orders, final RequestRateLimiter meter)
     {
         this.symbols = new SymbolResolver(port);
         this.orders = orders;

@@ -58,7 +58,7 @@ final class OrderChangeResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
     private final OrderParams orderParams;
-    private final CancelThenPlace cancelThenPlace;
+    private final CancelThenPlaceHandler cancelThenPlace;
     private final OrderPreconditions preconditions;
     private final FillLookup fillLookup;
 
@@ -67,7 +67,7 @@ final class OrderChangeResource
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
         this.orderParams = orderParams;
-        this.cancelThenPlace = new CancelThenPlace(orders);
+        this.cancelThenPlace = new CancelThenPlaceHandler(orders);
         this.preconditions = new OrderPreconditions(cluster);
         this.fillLookup = new FillLookup(cluster);
     }

@@ -32,9 +32,9 @@ final class OrderListParams
     /** The longest list id that leaves room for an order's number as a suffix. */
     private static final int MAX_STEM_LENGTH = 34;
 
-    private final ClientOrderIds clientOrderIds;
+    private final ClientOrderIdGenerator clientOrderIds;
 
-    OrderListParams(final ClientOrderIds clientOrderIds)
+    OrderListParams(final ClientOrderIdGenerator clientOrderIds)
     {
         this.clientOrderIds = clientOrderIds;
     }

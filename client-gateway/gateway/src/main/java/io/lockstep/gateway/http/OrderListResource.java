@@ -34,9 +34,9 @@ final class OrderListResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
     private final OrderListParams listParams;
-    private final HistoryPages history;
+    private final HistoryPager history;
 
-    OrderListResource(final ClusterPort port, final OrderListParams listParams, final HistoryPages history)
+    OrderListResource(final ClusterPort port, final OrderListParams listParams, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -208,7 +208,7 @@ final class OrderListResource
             {
                 if (name.hasBoth() && !list.clientListId().equals(name.clientOrderId()))
                 {
-                    throw HistoryPages.unknownList(name, "");
+                    throw HistoryPager.unknownList(name, "");
                 }
                 final JsonText json = new JsonText();
                 write(call, json, list, data);

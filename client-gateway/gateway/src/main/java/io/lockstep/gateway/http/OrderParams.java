@@ -44,9 +44,9 @@ final class OrderParams
         "DECREMENT", SelfTradePrevention.DECREMENT);
     private static final long MAX_ID = (1L << 53) - 1;
 
-    private final ClientOrderIds clientOrderIds;
+    private final ClientOrderIdGenerator clientOrderIds;
 
-    OrderParams(final ClientOrderIds clientOrderIds)
+    OrderParams(final ClientOrderIdGenerator clientOrderIds)
     {
         this.clientOrderIds = clientOrderIds;
     }

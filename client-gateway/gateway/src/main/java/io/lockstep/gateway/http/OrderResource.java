@@ -34,11 +34,11 @@ final class OrderResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
     private final OrderParams orderParams;
-    private final HistoryPages history;
+    private final HistoryPager history;
     private final OrderPreconditions preconditions;
     private final FillLookup fillLookup;
 
-    OrderResource(final ClusterPort port, final OrderParams orderParams, final HistoryPages history)
+    OrderResource(final ClusterPort port, final OrderParams orderParams, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

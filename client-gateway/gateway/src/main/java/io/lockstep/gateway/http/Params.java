@@ -60,8 +60,8 @@ public final class Params
             {
                 final int equals = raw.indexOf('=', start);
                 final boolean hasValue = equals >= 0 && equals < end;
-                final String name = PercentDecoding.decode(raw.substring(start, hasValue ? equals : end));
-                add(name, hasValue ? PercentDecoding.decode(raw.substring(equals + 1, end)) : "");
+                final String name = PercentDecoder.decode(raw.substring(start, hasValue ? equals : end));
+                add(name, hasValue ? PercentDecoder.decode(raw.substring(equals + 1, end)) : "");
             }
             start = end + 1;
         }

@@ -23,5 +23,5 @@ public interface RequestDispatcher
     String allowedMethods(String path);
 
     /** The tracker of unread responses, shared by HTTP and WebSocket. */
-    UnsentAnswers unsentAnswers();
+    SlowClientTracker unsentAnswers();
 }

@@ -42,15 +42,15 @@ public final class RequestGate implements RequestDispatcher
 
     private final Router router;
     private final ApiKeyFile keys;
-    private final RequestMeter meter;
+    private final RequestRateLimiter meter;
     private final LongSupplier epochMicros;
     private final BooleanSupplier isBusy;
-    private final RequestCounts counts = new RequestCounts();
+    private final RequestMetrics counts = new RequestMetrics();
     private final RenderQueue queryRenderer = new RenderQueue();
     /** A separate queue, so that an order with many fills does not wait behind query responses. */
     private final RenderQueue commandRenderer = new RenderQueue();
     private final ReadTimeLimits readTimeLimits = new ReadTimeLimits();
-    private final UnsentAnswers unsentAnswers = new UnsentAnswers(UnsentAnswers.MAX_BYTES);
+    private final SlowClientTracker unsentAnswers = new SlowClientTracker(SlowClientTracker.MAX_BYTES);
 
     /**
      * A request with named parameters, as the WebSocket API sends them.
@@ -80,7 +80,8 @@ public final class RequestGate implements RequestDispatcher
     public RequestGate(final Router router, final ApiKeyFile keys, final LongSupplier epochMicros)
     {
         this(
-            router, keys, new RequestMeter(RateLimits.UNLIMITED, () -> 0, OrderRates::new), () -> false, epochMicros);
+            router, keys, new RequestRateLimiter(RateLimits.UNLIMITED, () -> 0, OrderRates::new), () -> false,
+            epochMicros);
     }
 
     /**
@@ -90,7 +91,7 @@ public final class RequestGate implements RequestDispatcher
     RequestGate(
         final Router router,
         final ApiKeyFile keys,
-        final RequestMeter meter,
+        final RequestRateLimiter meter,
         final BooleanSupplier isBusy,
         final LongSupplier epochMicros)
     {
@@ -110,7 +111,7 @@ public final class RequestGate implements RequestDispatcher
     @Override
     public void dispatch(final RawRequest request, final ReplySink sink)
     {
-        final RequestCounts.Measured measured = counts.begin(sink);
+        final RequestMetrics.Measured measured = counts.begin(sink);
         final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
         call.cameFrom(request.address());
         call.run(() ->
@@ -124,7 +125,7 @@ public final class RequestGate implements RequestDispatcher
                 // Shed load before verifying the signature, which costs more than everything else.
                 throw ApiErrors.busy("too many requests under way");
             }
-            call.answerTimes(AnswerTimes.of(request.timeUnit()));
+            call.answerTimes(ResponseTimeUnit.of(request.timeUnit()));
             call.accept(request.accept());
             if (null == route.permission())
             {
@@ -144,7 +145,7 @@ public final class RequestGate implements RequestDispatcher
     /** Dispatches a WebSocket API request to the equivalent HTTP route. The sink may be called on any thread. */
     public void dispatch(final NamedRequest request, final ReplySink sink)
     {
-        final RequestCounts.Measured measured = counts.begin(sink);
+        final RequestMetrics.Measured measured = counts.begin(sink);
         final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
         call.cameFrom(request.address());
         call.run(() ->
@@ -152,7 +153,7 @@ public final class RequestGate implements RequestDispatcher
             meter.begin(call, request.address(), true);
             final Router.Route route = router.find(request.method(), request.path());
             measured.route(route);
-            call.answerTimes(AnswerTimes.of(request.timeUnit()));
+            call.answerTimes(ResponseTimeUnit.of(request.timeUnit()));
             request.params().forEach(call.params()::add);
             call.signedBytes(request.identity());
             if (null != route.permission())
@@ -214,13 +215,13 @@ public final class RequestGate implements RequestDispatcher
         routes.accept(router);
     }
 
-    public RequestCounts counts()
+    public RequestMetrics counts()
     {
         return counts;
     }
 
     @Override
-    public UnsentAnswers unsentAnswers()
+    public SlowClientTracker unsentAnswers()
     {
         return unsentAnswers;
     }
@@ -299,7 +300,7 @@ public final class RequestGate implements RequestDispatcher
     private void admit(final HttpCall call, final Router.Route route, final ApiKey key)
     {
         final Permission permission = route.permission();
-        AuditTrail.follow(call, permission, key);
+        AuditLogger.follow(call, permission, key);
         final Params params = call.params();
         // Always read both, because some clients also sign requests that need no signature.
         final String timestamp = params.optional("timestamp");

@@ -41,9 +41,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     private static final int MAX_WAITING = 16;
 
     private final RequestDispatcher dispatcher;
-    private final OpenConnections connections;
+    private final ConnectionLimiter connections;
     private final Queue<QueuedRequest> waiting = new ArrayDeque<>(4);
-    private final TurnQuota turn = new TurnQuota();
+    private final FairnessQuota turn = new FairnessQuota();
     private boolean isBusy;
     private boolean isServing;
     private boolean isClosing;
@@ -86,7 +86,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         public void send(final int httpStatus, final String contentType, final String body)
         {
             // Encode on the rendering thread, so that a large response costs the event loop only its write.
-            final ByteBuf content = AnswerBuffers.of(context, body.getBytes(StandardCharsets.UTF_8));
+            final ByteBuf content = ResponseBuffers.of(context, body.getBytes(StandardCharsets.UTF_8));
             if (context.executor().inEventLoop())
             {
                 write(context, asked, httpStatus, contentType, content, headers);
@@ -114,7 +114,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    RequestHandler(final RequestDispatcher dispatcher, final OpenConnections connections)
+    RequestHandler(final RequestDispatcher dispatcher, final ConnectionLimiter connections)
     {
         this.dispatcher = dispatcher;
         this.connections = connections;
@@ -148,7 +148,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
                 request.headers().get(TIME_UNIT),
                 request.headers().get(HttpHeaderNames.ACCEPT),
                 ByteBufUtil.getBytes(request.content()),
-                OpenConnections.addressOf(context.channel()));
+                ConnectionLimiter.addressOf(context.channel()));
             waiting.add(new QueuedRequest(raw, HttpUtil.isKeepAlive(request), null));
         }
         serve(context);
@@ -233,7 +233,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
             connections.requireRoom(context.channel());
             if (null != next.parseError())
             {
-                dispatcher.charge(OpenConnections.addressOf(context.channel()), 1);
+                dispatcher.charge(ConnectionLimiter.addressOf(context.channel()), 1);
             }
         }
         catch (final ApiException ex)
@@ -299,7 +299,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         {
             isClosing = true;
             waiting.clear();
-            HangUp.after(written);
+            LingeringClose.after(written);
         }
     }
 }

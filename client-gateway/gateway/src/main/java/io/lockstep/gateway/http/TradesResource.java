@@ -18,9 +18,9 @@ final class TradesResource
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
-    private final HistoryPages history;
+    private final HistoryPager history;
 
-    TradesResource(final ClusterPort port, final HistoryPages history)
+    TradesResource(final ClusterPort port, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

@@ -32,7 +32,7 @@ final class TransparencyResource
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
-    private final HistoryPages history;
+    private final HistoryPager history;
     private final String venue;
     private final LongSupplier epochMicros;
 
@@ -41,7 +41,7 @@ final class TransparencyResource
      * @param epochMicros the server time, in microseconds since the epoch.
      */
     TransparencyResource(
-        final ClusterPort port, final HistoryPages history, final String venue, final LongSupplier epochMicros)
+        final ClusterPort port, final HistoryPager history, final String venue, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

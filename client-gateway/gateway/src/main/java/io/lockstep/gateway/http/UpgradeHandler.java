@@ -10,11 +10,11 @@ import io.netty.util.ReferenceCountUtil;
 final class UpgradeHandler extends ChannelInboundHandlerAdapter
 {
     private final ConnectionUpgrade upgrade;
-    private final OpenConnections connections;
+    private final ConnectionLimiter connections;
     private final RequestHandler requests;
     private boolean isRejected;
 
-    UpgradeHandler(final ConnectionUpgrade upgrade, final OpenConnections connections, final RequestHandler requests)
+    UpgradeHandler(final ConnectionUpgrade upgrade, final ConnectionLimiter connections, final RequestHandler requests)
     {
         this.upgrade = upgrade;
         this.connections = connections;

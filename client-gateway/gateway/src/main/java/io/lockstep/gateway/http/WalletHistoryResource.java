@@ -38,7 +38,7 @@ final class WalletHistoryResource
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
-    private final HistoryPages history;
+    private final HistoryPager history;
     private final LongSupplier epochMicros;
 
     private interface Writer
@@ -46,7 +46,7 @@ final class WalletHistoryResource
         void write(JsonText json, MoneyMovement movement, Asset asset);
     }
 
-    WalletHistoryResource(final ClusterPort port, final HistoryPages history, final LongSupplier epochMicros)
+    WalletHistoryResource(final ClusterPort port, final HistoryPager history, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

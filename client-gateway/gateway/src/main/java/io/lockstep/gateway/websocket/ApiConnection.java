@@ -3,9 +3,9 @@ package io.lockstep.gateway.websocket;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.ApiException;
-import io.lockstep.gateway.http.AnswerBuffers;
+import io.lockstep.gateway.http.FairnessQuota;
 import io.lockstep.gateway.http.RequestGate;
-import io.lockstep.gateway.http.TurnQuota;
+import io.lockstep.gateway.http.ResponseBuffers;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.stream.StreamHub;
@@ -51,7 +51,7 @@ final class ApiConnection extends WebSocketConnection
     private final Map<String, ApiKey> readers = new HashMap<>();
     /** Received requests that await dispatch. The socket is not read while there are any. */
     private final Queue<byte[]> waiting = new ArrayDeque<>();
-    private final TurnQuota turn = new TurnQuota();
+    private final FairnessQuota turn = new FairnessQuota();
     private final long connectedUs;
     /** The subscription that ends with the logon, or null. */
     private String logonSubscriptionId;
@@ -356,7 +356,7 @@ final class ApiConnection extends WebSocketConnection
                 json.writeRawValue(gate.usedLimits(address));
             }
         });
-        final ByteBuf buffer = AnswerBuffers.of(context(), bytes);
+        final ByteBuf buffer = ResponseBuffers.of(context(), bytes);
         if (context().executor().inEventLoop())
         {
             writeResponse(buffer);

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.ApiException;
-import io.lockstep.gateway.http.HangUp;
+import io.lockstep.gateway.http.LingeringClose;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.Subscription;
@@ -378,6 +378,6 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     {
         isClosing = true;
         unsubscribeAll();
-        HangUp.after(context.writeAndFlush(closeFrame));
+        LingeringClose.after(context.writeAndFlush(closeFrame));
     }
 }

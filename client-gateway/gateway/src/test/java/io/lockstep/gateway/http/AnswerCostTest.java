@@ -126,7 +126,7 @@ class AnswerCostTest
         http.clockAheadMs = 0;
 
         assertTrue(usedWeight(answer) - before > 20, answer.headers().toString());
-        assertEquals(answer.body().length() / RequestMeter.BYTES_PER_WEIGHT, usedWeight(answer) - before);
+        assertEquals(answer.body().length() / RequestRateLimiter.BYTES_PER_WEIGHT, usedWeight(answer) - before);
     }
 
     @Test

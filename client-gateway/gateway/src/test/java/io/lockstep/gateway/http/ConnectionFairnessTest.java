@@ -103,14 +103,14 @@ class ConnectionFairnessTest
             sent.complete(null);
             other.getInputStream().readAllBytes();
 
-            assertTrue(served.lastIndexOf("/other") <= 1 + 4 * TurnQuota.REQUESTS, served.toString());
+            assertTrue(served.lastIndexOf("/other") <= 1 + 4 * FairnessQuota.REQUESTS, served.toString());
         }
     }
 
     @Test
     void shouldDropTheOldestUnreadAnswerOfTheAddressThatHasMost()
     {
-        final UnsentAnswers unsent = new UnsentAnswers(100);
+        final SlowClientTracker unsent = new SlowClientTracker(100);
         final List<EmbeddedChannel> readers =
             Stream.of("127.0.0.2", "127.0.0.1", "127.0.0.1", "127.0.0.1").map(this::from).toList();
         final ChannelPromise read = readers.get(0).newPromise();

@@ -12,8 +12,6 @@ import io.lockstep.gateway.websocket.WebSocketGate;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.netty.channel.embedded.EmbeddedChannel;
 
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.URI;
@@ -31,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,7 +92,7 @@ public final class HttpFixture implements AutoCloseable
         final LongSupplier epochMicros = () -> (System.currentTimeMillis() + clockAheadMs) * 1_000;
         final ListenKeys listenKeys = new ListenKeys(() -> System.currentTimeMillis() + listenKeyAgeMs);
         gate = GatewayRoutes.create(
-            cluster, keys, Runnable::run, listenKeys, rateLimits, new HistoryPages(older, Runnable::run),
+            cluster, keys, Runnable::run, listenKeys, rateLimits, new HistoryPager(older, Runnable::run),
             "XTST", epochMicros);
         webSockets = new WebSocketGate(hub, new StreamNames(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

@@ -34,7 +34,7 @@ class OverviewTest
         try (HttpFixture http = new HttpFixture(directory))
         {
             http.gate.serveMetrics(AddressList.ANYWHERE, Runnable::run, () -> METRICS);
-            http.gate.serve(new OverviewResource(
+            http.gate.serve(new OperationsResource(
                 List.of(new Endpoint("127.0.0.1", http.port()), new Endpoint("127.0.0.1", silent)),
                 () -> "own 1\n", Runnable::run, () -> 7_000));
 

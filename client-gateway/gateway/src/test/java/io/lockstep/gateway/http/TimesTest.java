@@ -62,13 +62,13 @@ class TimesTest
     })
     void shouldAnswerInTheUnitThatIsAskedFor(final String header, final long time)
     {
-        assertEquals(time, AnswerTimes.of(header).of(1_700_000_000_001_002_003L));
+        assertEquals(time, ResponseTimeUnit.of(header).of(1_700_000_000_001_002_003L));
     }
 
     @Test
     void shouldRefuseAnotherUnit()
     {
-        final ApiException error = assertThrows(ApiException.class, () -> AnswerTimes.of("NANOSECOND"));
+        final ApiException error = assertThrows(ApiException.class, () -> ResponseTimeUnit.of("NANOSECOND"));
         assertEquals(-1194, error.code());
     }
 }

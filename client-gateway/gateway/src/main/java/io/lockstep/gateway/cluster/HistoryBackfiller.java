@@ -1,0 +1,121 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.gateway.model.ReadModel;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+
+/**
+ * Backfills history: it replays the events before a snapshot into a second model, while the gateway already serves from
+ * the snapshot. Once the second model has nearly caught up, it can replace the first. Runs on its own thread, at half a
+ * core at most.
+ */
+final class HistoryBackfiller implements AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(HistoryBackfiller.class);
+    private static final int EVENT_LIMIT = 256;
+    /** The agent's thread can read this many events in a few milliseconds. */
+    private static final long NEAR = 500;
+    private static final long PAUSE_NS = 1_000_000;
+    private static final int POLLS_PER_HEAP_CHECK = 100;
+
+    enum State
+    {
+        READING,
+        /** Nearly caught up; the agent's thread reads the rest. */
+        NEAR,
+        /** The older events cannot be read. */
+        FAILED
+    }
+
+    private final ReadModel model;
+    private final EventFeed tail;
+    private final LongSupplier gatewayEventSeq;
+    private final LongPredicate fitsHeap;
+    private final Thread thread = new Thread(this::run, "history-reader");
+    private volatile State state = State.READING;
+    private volatile boolean isClosed;
+
+    /**
+     * @param model the second model, which {@code tail} feeds.
+     * @param gatewayEventSeq supplies the last event of the gateway's model.
+     * @param fitsHeap whether a second model of the given bytes fits beside the gateway's.
+     */
+    HistoryBackfiller(
+        final ReadModel model, final EventFeed tail, final LongSupplier gatewayEventSeq, final LongPredicate fitsHeap)
+    {
+        this.fitsHeap = fitsHeap;
+        this.model = model;
+        this.tail = tail;
+        this.gatewayEventSeq = gatewayEventSeq;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    State state()
+    {
+        return state;
+    }
+
+    /** Reads further events on the caller's thread. Call it only after seeing {@link State#NEAR}. */
+    int poll(final int eventLimit)
+    {
+        try
+        {
+            return tail.poll(eventLimit);
+        }
+        catch (final RuntimeException ex)
+        {
+            fail(ex);
+            return 0;
+        }
+    }
+
+    private void fail(final RuntimeException cause)
+    {
+        LOGGER.warn("cannot backfill the history before the snapshot: {}", cause.getMessage());
+        state = State.FAILED;
+    }
+
+    private void run()
+    {
+        int rounds = 0;
+        try
+        {
+            while (!isClosed && model.eventSeq() + NEAR < gatewayEventSeq.getAsLong())
+            {
+                final long beginNs = System.nanoTime();
+                final int work = tail.poll(EVENT_LIMIT);
+                LockSupport.parkNanos(0 == work ? PAUSE_NS : System.nanoTime() - beginNs);
+                if (0 == ++rounds % POLLS_PER_HEAP_CHECK && !fitsHeap.test(model.heapBytes()))
+                {
+                    throw new IllegalStateException("the heap is too small for a second model");
+                }
+            }
+            state = State.NEAR;
+        }
+        catch (final RuntimeException ex)
+        {
+            fail(ex);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        try
+        {
+            thread.join();
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        tail.close();
+    }
+}

@@ -1,0 +1,204 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.client.TailHaltedException;
+import io.lockstep.gateway.model.ReadModel;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.function.BiFunction;
+
+/**
+ * Restores the read model from a start point, feeds it the later events, and saves it periodically. A start point that
+ * turns out to be from another history than the nodes' is replaced by another one.
+ */
+final class RestoringEventFeed implements EventFeed, EventHandler
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(RestoringEventFeed.class);
+
+    private final ModelFeed feed;
+    private final ModelLoader loader;
+    private final ModelSaver saver;
+    private final BiFunction<Checkpoint, EventHandler, EventFeed> tails;
+    private ModelStartPoint start;
+    private EventFeed tail;
+    private HistoryBackfiller history;
+    /** The second model, which receives the events from before the snapshot. */
+    private ModelFeed older;
+
+    /**
+     * @param loader must already be looking for a start point.
+     * @param tails creates a feed of the events after a checkpoint.
+     */
+    RestoringEventFeed(
+        final ModelFeed feed,
+        final ModelLoader loader,
+        final ModelSaver saver,
+        final BiFunction<Checkpoint, EventHandler, EventFeed> tails)
+    {
+        this.feed = feed;
+        this.loader = loader;
+        this.saver = saver;
+        this.tails = tails;
+    }
+
+    @Override
+    public int poll(final int eventLimit)
+    {
+        if (null == tail)
+        {
+            start = loader.poll();
+            if (null == start)
+            {
+                return 0;
+            }
+            feed.begin(start.model(), start.checkpoint());
+            saver.begin(start);
+            tail = tails.apply(start.checkpoint(), this);
+            readHistory();
+            start = start.withoutModels();
+            return 1;
+        }
+        try
+        {
+            return isHistoryNear() ? pollBoth(eventLimit) : tail.poll(eventLimit);
+        }
+        catch (final TailHaltedException | HistoryMismatchException ex)
+        {
+            if (feed.hasCaughtUp())
+            {
+                throw ex;
+            }
+            beginAgain(ex.getMessage(), ex);
+            return 1;
+        }
+    }
+
+    private void readHistory()
+    {
+        final ModelStartPoint past = start.past();
+        if (null != past)
+        {
+            older = new ModelFeed();
+            older.begin(past.model(), past.checkpoint());
+            final ModelFeed reader = older;
+            final EventFeed olderEvents = tails.apply(
+                past.checkpoint(), (buffer, offset, length, eventSeq, endPosition, chainHash) ->
+                {
+                    past.check(eventSeq, chainHash);
+                    reader.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
+                });
+            history = new HistoryBackfiller(
+                older.model(), olderEvents, feed::eventSeq, (bytes) -> loader.fitsHeap(bytes + feed.heapBytes()));
+        }
+    }
+
+    /** Whether the backfill of older history is still running. */
+    boolean isReadingHistory()
+    {
+        return null != history;
+    }
+
+    private boolean isHistoryNear()
+    {
+        if (null != history && HistoryBackfiller.State.FAILED == history.state())
+        {
+            closeHistory();
+        }
+        return null != history && HistoryBackfiller.State.NEAR == history.state();
+    }
+
+    /** Advances both models to the same event, then switches to the one with more history. */
+    private int pollBoth(final int eventLimit)
+    {
+        final ReadModel model = feed.model();
+        final long ahead = model.eventSeq() - older.model().eventSeq();
+        if (ahead > 0)
+        {
+            return history.poll((int)Math.min(ahead, eventLimit));
+        }
+        if (0 == ahead && older.model().isAtCommandBoundary() && model.isAtCommandBoundary())
+        {
+            feed.take(older);
+            closeHistory();
+            LOGGER.info("the history before the snapshot is backfilled, at event {}", model.eventSeq());
+            return 1;
+        }
+        return tail.poll((int)Math.min(Math.max(1, -ahead), eventLimit));
+    }
+
+    private void closeHistory()
+    {
+        CloseHelper.quietClose(history);
+        history = null;
+        older = null;
+    }
+
+    private void beginAgain(final String reason, final RuntimeException cause)
+    {
+        closeHistory();
+        tail.close();
+        tail = null;
+        // Frees the heap for the next model.
+        feed.begin(new ReadModel(), Checkpoint.START);
+        if (!loader.reject(start, reason))
+        {
+            throw cause;
+        }
+    }
+
+    @Override
+    public void onEvent(
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final long eventSeq,
+        final long endPosition,
+        final long chainHash)
+    {
+        start.check(eventSeq, chainHash);
+        feed.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
+    }
+
+    @Override
+    public void rejectStart(final String reason)
+    {
+        if (null != tail)
+        {
+            beginAgain(reason, new HistoryMismatchException(reason));
+        }
+    }
+
+    @Override
+    public int onCycle(final long nowNs)
+    {
+        return null != tail && null == history && feed.isSound() ? saver.poll(nowNs, feed) : 0;
+    }
+
+    @Override
+    public boolean isSaving()
+    {
+        return saver.isSaving();
+    }
+
+    @Override
+    public long neededEventSeq()
+    {
+        return saver.neededEventSeq();
+    }
+
+    @Override
+    public void close()
+    {
+        loader.close();
+        if (null != tail && null == history && feed.isSound())
+        {
+            saver.saveAll(feed);
+        }
+        closeHistory();
+        CloseHelper.quietCloseAll(tail, saver);
+    }
+}

@@ -1,0 +1,346 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.client.TailHaltedException;
+import io.lockstep.gateway.model.HeapEstimate;
+import io.lockstep.gateway.model.ModelImage;
+import io.lockstep.gateway.model.ModelText;
+import io.lockstep.gateway.model.ModelWriter;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.SnapshotModel;
+import io.lockstep.sbe.EventChain;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.service.RandomExchange;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * Whatever the read model begins with, in the end it must equal one that has read all events. The seed is printed when
+ * it fails and set by {@code -Dmodel.seed}.
+ */
+@Timeout(120)
+class RestoringEventFeedTest
+{
+    private static final int COMMANDS = 2_000;
+    private static final long SEED = Long.getLong("lockstep.seed", 1);
+    private static final RandomExchange EXCHANGE = new RandomExchange(SEED, COMMANDS, COMMANDS / 2);
+    private static final RandomExchange OTHER_EXCHANGE = new RandomExchange(SEED + 1, COMMANDS, COMMANDS / 2);
+
+    @TempDir
+    private Path directory;
+    private final List<Long> beginnings = new ArrayList<>();
+    private RandomExchange exchange = EXCHANGE;
+    private boolean hasSnapshot;
+    private long maxHeapBytes = Long.MAX_VALUE;
+    private long firstRecorded = 1;
+    private long lastRecorded = EXCHANGE.eventCount();
+
+    /** The events of the exchange, up to one. */
+    private final class Tail implements EventFeed
+    {
+        private final EventHandler handler;
+        private final boolean isOfThisExchange;
+        private long eventSeq;
+        private long position;
+
+        private Tail(final Checkpoint checkpoint, final EventHandler handler)
+        {
+            this.handler = handler;
+            this.eventSeq = checkpoint.eventSeq();
+            this.position = checkpoint.position();
+            this.isOfThisExchange = checkpoint.isStart() || eventSeq > lastRecorded ||
+                checkpoint.chainHash() == hash(eventSeq);
+        }
+
+        @Override
+        public int poll(final int eventLimit)
+        {
+            int polled = 0;
+            if (eventSeq + 1 < firstRecorded || eventSeq > lastRecorded || !isOfThisExchange)
+            {
+                throw new TailHaltedException("no node can go on after event " + eventSeq);
+            }
+            while (polled < eventLimit && eventSeq < lastRecorded)
+            {
+                final UnsafeBuffer event = exchange.event(eventSeq + 1);
+                final long endPosition = EventStream.positionAfter(position, event.capacity());
+                handler.onEvent(event, 0, event.capacity(), eventSeq + 1, endPosition, hash(eventSeq + 1));
+                eventSeq++;
+                position = endPosition;
+                polled++;
+            }
+            return polled;
+        }
+
+        @Override
+        public void close()
+        {
+        }
+    }
+
+    private long hash(final long eventSeq)
+    {
+        final UnsafeBuffer event = exchange.event(eventSeq);
+        return event.getLong(event.capacity() - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private SnapshotModel snapshot(final long minEventSeq)
+    {
+        final SnapshotModel snapshot = new SnapshotModel();
+        exchange.snapshot().forEach((record) -> snapshot.onRecord(new UnsafeBuffer(record), 0));
+        return hasSnapshot && snapshot.eventSeq() >= minEventSeq ? snapshot : null;
+    }
+
+    /** Run a gateway until it has all events and all of the past that can be had; returns its model. */
+    private ReadModel run(final long maxEventsToRead)
+    {
+        beginnings.clear();
+        final Path file = directory.resolve("model");
+        final ModelFeed feed = new ModelFeed();
+        final RestoringEventFeed events = new RestoringEventFeed(
+            feed, new ModelLoader(file, (minEventSeq, stop) -> snapshot(minEventSeq), maxEventsToRead, maxHeapBytes),
+            new ModelSaver(file),
+            (checkpoint, handler) ->
+            {
+                beginnings.add(checkpoint.eventSeq());
+                return new Tail(checkpoint, handler);
+            });
+        feed.attach(events);
+        while (!feed.hasCaughtUp() || events.isReadingHistory())
+        {
+            if (0 == feed.poll())
+            {
+                Thread.onSpinWait();
+            }
+            feed.track(1, lastRecorded, true);
+            assertEquals(null, feed.fault());
+        }
+        feed.close();
+        return feed.model();
+    }
+
+    private void assertWhole(final ReadModel model)
+    {
+        final ReadModel expected = new ReadModel();
+        for (int eventSeq = 1; eventSeq <= lastRecorded; eventSeq++)
+        {
+            expected.apply(exchange.event(eventSeq), 0);
+        }
+        final Map<String, String> parts = ModelText.of(model);
+        ModelText.of(expected).forEach((name, part) -> assertEquals(part, parts.get(name), "seed " + SEED + name));
+    }
+
+    @Test
+    void shouldReadAllEventsWithoutSnapshotAndFile()
+    {
+        assertWhole(run(10));
+        assertEquals(List.of(0L), beginnings);
+    }
+
+    @Test
+    void shouldGoOnWithItsFile()
+    {
+        assertWhole(run(10));
+        assertWhole(run(10));
+        assertEquals(List.of(exchange.eventCount() - 1L), beginnings);
+    }
+
+    @Test
+    void shouldBeginWithTheSnapshotAndReadThePastAfterwards()
+    {
+        hasSnapshot = true;
+        assertWhole(run(10));
+        assertEquals(List.of(snapshot(0).eventSeq(), 0L), beginnings);
+        assertWhole(run(10));
+        assertEquals(List.of(exchange.eventCount() - 1L), beginnings);
+    }
+
+    @Test
+    void shouldNotBuildASecondModelThatTheHeapCannotHold()
+    {
+        hasSnapshot = true;
+        maxHeapBytes = HeapEstimate.neededBytes(2 * snapshot(0).model().heapBytes()) - 1;
+        assertTrue(run(10).isHistoryMissing());
+        assertEquals(List.of(snapshot(0).eventSeq()), beginnings);
+    }
+
+    @Test
+    void shouldReadThePastFromAFileThatIsOlderThanTheSnapshot()
+    {
+        lastRecorded = exchange.eventCount() / 5;
+        while (!exchange.isLastOfCommand(lastRecorded))
+        {
+            lastRecorded--;
+        }
+        final long saved = run(10).eventSeq();
+        hasSnapshot = true;
+        lastRecorded = exchange.eventCount();
+        assertWhole(run(10));
+        assertEquals(List.of(snapshot(0).eventSeq(), saved - 1), beginnings);
+    }
+
+    @Test
+    void shouldKeepThePastWhenNothingHappensAfterTheSnapshot()
+    {
+        hasSnapshot = true;
+        lastRecorded = snapshot(0).eventSeq();
+        assertWhole(run(10));
+        assertWhole(run(10));
+        assertEquals(List.of(lastRecorded - 1), beginnings);
+    }
+
+    @Test
+    void shouldReadAFewEventsRatherThanASnapshot()
+    {
+        hasSnapshot = true;
+        assertWhole(run(exchange.eventCount()));
+        assertEquals(List.of(0L), beginnings);
+    }
+
+    @Test
+    void shouldDoWithoutEventsThatAreGone()
+    {
+        hasSnapshot = true;
+        firstRecorded = snapshot(0).eventSeq() + 1;
+        assertTrue(run(10).isHistoryMissing());
+        assertTrue(run(exchange.eventCount()).isHistoryMissing());
+        assertEquals(List.of(exchange.eventCount() - 1L), beginnings);
+    }
+
+    @Test
+    void shouldBeginWithTheSnapshotWhenTheFirstEventIsGone() throws IOException
+    {
+        hasSnapshot = true;
+        firstRecorded = snapshot(0).eventSeq() + 1;
+        final ReadModel model = run(exchange.eventCount());
+        assertEquals(List.of(0L, snapshot(0).eventSeq(), 0L), beginnings);
+        assertTrue(model.isHistoryMissing());
+        assertEquals(exchange.eventCount(), model.eventSeq());
+    }
+
+    @Test
+    void shouldGiveUpAFileOfAnotherExchange()
+    {
+        run(10);
+        exchange = OTHER_EXCHANGE;
+        lastRecorded = exchange.eventCount();
+        final ReadModel model = run(10);
+        assertWhole(model);
+        assertFalse(model.isHistoryMissing());
+    }
+
+    /** A file that was written while events came in; returns the first and the last that it has. */
+    private long[] writeFile(final boolean isOfThisHistory) throws IOException
+    {
+        final ReadModel model = new ReadModel();
+        final ModelImage image = ModelImage.empty();
+        ModelWriter writer = null;
+        ModelFile.Output output = null;
+        long before = 0;
+        long position = 0;
+        long begin = 0;
+        for (long eventSeq = 1; eventSeq <= exchange.eventCount(); eventSeq++)
+        {
+            model.apply(exchange.event(eventSeq), 0);
+            before = position;
+            position = EventStream.positionAfter(position, exchange.event(eventSeq).capacity());
+            if (exchange.isLastOfCommand(eventSeq) && eventSeq > exchange.eventCount() / 2)
+            {
+                if (null == writer)
+                {
+                    begin = eventSeq - 1;
+                    writer = new ModelWriter(model);
+                    output = new ModelFile.Output(
+                        directory.resolve("model"), new Checkpoint(begin, before, hash(begin)));
+                }
+                image.clear();
+                final boolean isMore = writer.write(image);
+                output.write(image);
+                if (!isMore)
+                {
+                    output.finish(isOfThisHistory ? hash(eventSeq) : 1);
+                    return new long[]{begin, eventSeq};
+                }
+            }
+        }
+        throw new AssertionError("too few events, seed " + SEED);
+    }
+
+    @Test
+    void shouldGoOnWithAFileThatWasWrittenWhileEventsCameIn() throws IOException
+    {
+        final long[] events = writeFile(true);
+        assertTrue(events[0] + 10 < events[1]);
+        assertWhole(run(10));
+        assertEquals(List.of(events[0]), beginnings);
+    }
+
+    @Test
+    void shouldGiveUpAFileWithEventsThatTheClusterHasLost() throws IOException
+    {
+        final long[] events = writeFile(false);
+        assertWhole(run(10));
+        assertEquals(List.of(events[0], 0L), beginnings);
+
+        writeFile(true);
+        lastRecorded = events[1] - 1;
+        while (!exchange.isLastOfCommand(lastRecorded))
+        {
+            lastRecorded--;
+        }
+        assertWhole(run(10));
+        assertEquals(List.of(events[0], 0L), beginnings);
+    }
+
+    @Test
+    void shouldGiveUpAFileOfAnotherExchangeWithAsManyEvents()
+    {
+        exchange = OTHER_EXCHANGE;
+        lastRecorded = Math.min(EXCHANGE.eventCount(), OTHER_EXCHANGE.eventCount());
+        while (!EXCHANGE.isLastOfCommand(lastRecorded) || !OTHER_EXCHANGE.isLastOfCommand(lastRecorded))
+        {
+            lastRecorded--;
+        }
+        run(10);
+        exchange = EXCHANGE;
+        assertWhole(run(10));
+    }
+
+    @Test
+    void shouldGiveUpADamagedFile() throws IOException
+    {
+        run(10);
+        final Path file = directory.resolve("model");
+        final byte[] whole = Files.readAllBytes(file);
+        final SplittableRandom random = new SplittableRandom(SEED);
+        for (int i = 0; i < 20; i++)
+        {
+            final byte[] damaged = 0 == i % 2 ? whole.clone() :
+                Arrays.copyOf(whole, random.nextInt(whole.length));
+            if (0 == i % 2)
+            {
+                damaged[32 + random.nextInt(whole.length - 40)] ^= (byte)(1 + random.nextInt(255));
+            }
+            Files.write(file, damaged);
+            assertWhole(run(10));
+            assertEquals(List.of(0L), beginnings, "seed " + SEED + " damage " + i);
+        }
+    }
+}
