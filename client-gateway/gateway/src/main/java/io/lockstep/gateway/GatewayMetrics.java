@@ -1,9 +1,9 @@
 package io.lockstep.gateway;
 
+import io.lockstep.gateway.api.RequestMetrics;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
-import io.lockstep.gateway.http.RequestMetrics;
 import io.lockstep.gateway.model.HeapEstimate;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;

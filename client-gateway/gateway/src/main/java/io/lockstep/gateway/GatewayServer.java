@@ -1,14 +1,12 @@
 package io.lockstep.gateway;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.lockstep.gateway.api.HistoryPager;
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.admin.OperationsResource;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
-import io.lockstep.gateway.http.GatewayRoutes;
-import io.lockstep.gateway.http.GatewayWarmUp;
-import io.lockstep.gateway.http.HistoryPager;
 import io.lockstep.gateway.http.HttpServer;
-import io.lockstep.gateway.http.OperationsResource;
-import io.lockstep.gateway.http.RequestGate;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeys;
 import io.lockstep.gateway.store.StoredHistory;

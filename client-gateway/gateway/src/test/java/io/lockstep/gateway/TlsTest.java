@@ -1,14 +1,12 @@
 package io.lockstep.gateway;
 
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.http.HttpServer;
-import io.lockstep.gateway.http.RequestGate;
-import io.lockstep.gateway.http.Router;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -20,8 +18,10 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.Properties;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
-import static io.lockstep.gateway.http.Router.sync;
+import static io.lockstep.gateway.api.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -3,7 +3,7 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.Checkpoint;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OlderHistory.Dropped;
 import io.lockstep.gateway.store.StoredHistory;

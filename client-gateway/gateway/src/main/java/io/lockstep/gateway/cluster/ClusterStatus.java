@@ -1,7 +1,7 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 
 /**
  * The health of the cluster session and the read model.

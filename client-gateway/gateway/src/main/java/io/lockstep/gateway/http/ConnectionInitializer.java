@@ -9,7 +9,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleStateHandler;
 
 /** Builds the Netty pipeline of each connection. Thread-safe. */
-final class ConnectionInitializer extends ChannelInitializer<Channel>
+public final class ConnectionInitializer extends ChannelInitializer<Channel>
 {
     private static final int MAX_LINE_BYTES = 8 * 1024;
     private static final int MAX_HEADER_BYTES = 16 * 1024;
@@ -27,13 +27,13 @@ final class ConnectionInitializer extends ChannelInitializer<Channel>
     private final ConnectionUpgrade upgrade;
 
     /** For plain HTTP, without WebSocket upgrades. */
-    ConnectionInitializer(
+    public ConnectionInitializer(
         final int maxConnections, final int maxBodyBytes, final RequestDispatcher dispatcher, final SslContext tls)
     {
         this(new ConnectionLimits(maxConnections, 0, maxBodyBytes), dispatcher, tls, ConnectionUpgrade.NONE);
     }
 
-    ConnectionInitializer(
+    public ConnectionInitializer(
         final ConnectionLimits limits,
         final RequestDispatcher dispatcher,
         final SslContext tls,

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.http;
 
-import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.limits.AddressLimits;
 import io.netty.channel.Channel;
 import io.netty.handler.timeout.IdleStateEvent;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.http;
 
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiException;
 
 import java.net.InetAddress;
 

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.http;
 
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.JsonText;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

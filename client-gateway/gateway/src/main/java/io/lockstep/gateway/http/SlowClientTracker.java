@@ -20,7 +20,7 @@ import java.util.Map;
  */
 public final class SlowClientTracker
 {
-    static final long MAX_BYTES = 64L << 20;
+    public static final long MAX_BYTES = 64L << 20;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SlowClientTracker.class);
 
@@ -35,7 +35,7 @@ public final class SlowClientTracker
         private long bytes;
     }
 
-    SlowClientTracker(final long maxBytes)
+    public SlowClientTracker(final long maxBytes)
     {
         this.maxBytes = maxBytes;
     }

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.limits;
 
-import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.error.ApiErrors;
 import org.agrona.concurrent.EpochClock;
 
 import java.net.Inet6Address;

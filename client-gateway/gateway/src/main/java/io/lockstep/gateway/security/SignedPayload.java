@@ -1,6 +1,6 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.error.ApiErrors;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

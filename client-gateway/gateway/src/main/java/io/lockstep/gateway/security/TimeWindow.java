@@ -1,7 +1,7 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.Decimals;
 
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.store;
 
-import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.error.ApiErrors;
 import org.agrona.concurrent.NanoClock;
 
 import java.util.concurrent.TimeUnit;

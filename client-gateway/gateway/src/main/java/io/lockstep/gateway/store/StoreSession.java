@@ -9,7 +9,7 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
-import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.StoreAccess;

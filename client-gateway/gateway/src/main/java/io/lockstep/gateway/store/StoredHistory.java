@@ -1,7 +1,7 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.ApiErrors;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.stream;
 
-import io.lockstep.gateway.ApiErrors;
 import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ListenKeys;
 import io.lockstep.projection.Instrument;

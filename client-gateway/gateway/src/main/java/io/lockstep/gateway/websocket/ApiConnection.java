@@ -1,10 +1,10 @@
 package io.lockstep.gateway.websocket;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.FairnessQuota;
-import io.lockstep.gateway.http.RequestGate;
 import io.lockstep.gateway.http.ResponseBuffers;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;

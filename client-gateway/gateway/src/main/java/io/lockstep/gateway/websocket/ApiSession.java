@@ -1,8 +1,8 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.http.RequestGate;
-import io.lockstep.gateway.http.RequestGate.NamedRequest;
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.RequestGate.NamedRequest;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.SignedPayload;
 import io.lockstep.gateway.security.TimeWindow;

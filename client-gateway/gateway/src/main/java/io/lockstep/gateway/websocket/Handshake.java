@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.LingeringClose;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;

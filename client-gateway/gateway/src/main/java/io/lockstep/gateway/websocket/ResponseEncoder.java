@@ -3,7 +3,7 @@ package io.lockstep.gateway.websocket;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

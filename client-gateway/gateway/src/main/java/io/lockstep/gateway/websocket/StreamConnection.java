@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
 import com.fasterxml.jackson.core.JsonToken;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNames;
 import io.lockstep.gateway.stream.Subscription;

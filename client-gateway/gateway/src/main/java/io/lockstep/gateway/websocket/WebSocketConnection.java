@@ -1,6 +1,6 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.LingeringClose;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.stream.StreamHub;

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.ApiErrors;
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ConnectionUpgrade;
-import io.lockstep.gateway.http.RequestGate;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNames;
 import io.lockstep.gateway.stream.Topic;

@@ -51,7 +51,7 @@ class BusyClusterTest extends AgentFixture
         {
             orders++;
         }
-        assertEquals(AdaptiveConcurrencyLimit.LEAST, orders);
+        assertEquals(AdaptiveConcurrencyLimit.MIN_LIMIT, orders);
         assertTrue(submit(Lane.HALT, 0, HALT));
         assertTrue(submit(Lane.CANCEL, 1001, CANCEL));
         assertFalse(submit(ORDER, FOREVER, outcomes::add));

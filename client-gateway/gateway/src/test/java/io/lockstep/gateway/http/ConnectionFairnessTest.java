@@ -1,5 +1,8 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.Router;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandler;
@@ -18,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-import static io.lockstep.gateway.http.Router.sync;
+import static io.lockstep.gateway.api.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.Router;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.AfterEach;
@@ -9,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-import static io.lockstep.gateway.http.Router.sync;
+import static io.lockstep.gateway.api.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -135,7 +135,7 @@ class LingeringCloseTest
     void shouldCloseOnAClientThatNeverEnds()
     {
         LingeringClose.after(channel.newSucceededFuture());
-        channel.advanceTimeBy(LingeringClose.PATIENCE_SECONDS - 1, TimeUnit.SECONDS);
+        channel.advanceTimeBy(LingeringClose.LINGER_SECONDS - 1, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();
         assertTrue(channel.isOpen());
         channel.advanceTimeBy(1, TimeUnit.SECONDS);

@@ -1,5 +1,8 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.Router;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,14 +22,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-import static io.lockstep.gateway.http.Router.sync;
+import static io.lockstep.gateway.api.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** HTTP as monitors, old clients and proxies speak it, byte by byte. */
 @Timeout(60)
-class ProtocolTest
+public class ProtocolTest
 {
     private static final int SOCKET_TIMEOUT_MS = 10_000;
     private static final String END = "\r\n\r\n";
@@ -163,7 +166,7 @@ class ProtocolTest
     }
 
     /** All that a server says until it closes the connection. */
-    static String exchange(final int port, final String requests) throws IOException
+    public static String exchange(final int port, final String requests) throws IOException
     {
         return exchange(InetAddress.getByName("127.0.0.1"), port, requests);
     }

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -24,7 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import static io.lockstep.gateway.http.AuthenticationTest.assertError;
+import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

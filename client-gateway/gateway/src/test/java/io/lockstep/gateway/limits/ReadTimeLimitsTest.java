@@ -1,6 +1,6 @@
 package io.lockstep.gateway.limits;
 
-import io.lockstep.gateway.ApiException;
+import io.lockstep.gateway.error.ApiException;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.websocket;
 
-import static io.lockstep.gateway.http.HttpFixture.ALICE;
+import static io.lockstep.gateway.api.HttpFixture.ALICE;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lockstep.gateway.http.HttpFixture;
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.RandomMarket;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.http.HttpFixture;
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
-import static io.lockstep.gateway.http.HttpFixture.ALICE;
-import static io.lockstep.gateway.http.HttpFixture.BOB;
+import static io.lockstep.gateway.api.HttpFixture.ALICE;
+import static io.lockstep.gateway.api.HttpFixture.BOB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.websocket;
 
 import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.gateway.http.HttpFixture;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.http.HttpFixture;
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.RandomMarket;
 import io.lockstep.sbe.common.Side;

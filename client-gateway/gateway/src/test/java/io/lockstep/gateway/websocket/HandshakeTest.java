@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.http.FairnessQuota;
-import io.lockstep.gateway.http.HttpFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
-import io.lockstep.gateway.http.HttpFixture;
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;

@@ -3,7 +3,7 @@ package io.lockstep.gateway.websocket;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lockstep.gateway.http.HttpFixture;
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.http.HttpFixture;
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.sbe.common.Side;
@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-import static io.lockstep.gateway.http.HttpFixture.ALICE;
-import static io.lockstep.gateway.http.HttpFixture.BOB;
+import static io.lockstep.gateway.api.HttpFixture.ALICE;
+import static io.lockstep.gateway.api.HttpFixture.BOB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

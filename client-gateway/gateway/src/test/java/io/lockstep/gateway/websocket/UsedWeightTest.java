@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
+import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.http.ConnectionLimits;
-import io.lockstep.gateway.http.HttpFixture;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
 import org.junit.jupiter.api.AfterEach;

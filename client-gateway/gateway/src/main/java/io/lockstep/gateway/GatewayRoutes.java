@@ -1,0 +1,100 @@
+package io.lockstep.gateway;
+
+import io.lockstep.gateway.api.ApiSpecResource;
+import io.lockstep.gateway.api.HealthResource;
+import io.lockstep.gateway.api.HistoryPager;
+import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.RequestRateLimiter;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.WebPageResource;
+import io.lockstep.gateway.api.account.AccountResource;
+import io.lockstep.gateway.api.account.ListenKeyResource;
+import io.lockstep.gateway.api.account.StubResource;
+import io.lockstep.gateway.api.account.WalletHistoryResource;
+import io.lockstep.gateway.api.account.WalletResource;
+import io.lockstep.gateway.api.admin.AdminChangeResource;
+import io.lockstep.gateway.api.admin.AdminCreateResource;
+import io.lockstep.gateway.api.admin.AdminResource;
+import io.lockstep.gateway.api.admin.ApiKeyResource;
+import io.lockstep.gateway.api.legacy.LegacyResource;
+import io.lockstep.gateway.api.legacy.TransferResource;
+import io.lockstep.gateway.api.market.CandleResource;
+import io.lockstep.gateway.api.market.MarketResource;
+import io.lockstep.gateway.api.market.TickerResource;
+import io.lockstep.gateway.api.market.TradesResource;
+import io.lockstep.gateway.api.market.TransparencyResource;
+import io.lockstep.gateway.api.order.AmendmentResource;
+import io.lockstep.gateway.api.order.ClientOrderIdGenerator;
+import io.lockstep.gateway.api.order.OpenOrdersResource;
+import io.lockstep.gateway.api.order.OrderBatchResource;
+import io.lockstep.gateway.api.order.OrderChangeResource;
+import io.lockstep.gateway.api.order.OrderListParams;
+import io.lockstep.gateway.api.order.OrderListResource;
+import io.lockstep.gateway.api.order.OrderParams;
+import io.lockstep.gateway.api.order.OrderResource;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ListenKeys;
+
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/** Registers all routes of the gateway. */
+public final class GatewayRoutes
+{
+    private GatewayRoutes()
+    {
+    }
+
+    /**
+     * Creates the gate that dispatches to all routes.
+     *
+     * @param fileExecutor runs blocking file operations.
+     * @param venue the market identifier code for the transparency routes.
+     * @param epochMicros the server time, in microseconds since the epoch.
+     */
+    public static RequestGate create(
+        final ClusterPort port,
+        final ApiKeyFile keys,
+        final Executor fileExecutor,
+        final ListenKeys listenKeys,
+        final RateLimits limits,
+        final HistoryPager history,
+        final String venue,
+        final LongSupplier epochMicros)
+    {
+        final Router router = new Router();
+        final RequestRateLimiter meter = new RequestRateLimiter(
+            limits, () -> epochMicros.getAsLong() / 1_000, port::orderRates);
+        final ClientOrderIdGenerator clientOrderIds = new ClientOrderIdGenerator();
+        final OrderParams orderParams = new OrderParams(clientOrderIds);
+        new HealthResource(port).addTo(router);
+        new ApiSpecResource().addTo(router);
+        new WebPageResource(port).addTo(router);
+        new MarketResource(port, meter, epochMicros).addTo(router);
+        new TradesResource(port, history).addTo(router);
+        new TransparencyResource(port, history, venue, epochMicros).addTo(router);
+        new CandleResource(port, epochMicros).addTo(router);
+        new TickerResource(port, epochMicros).addTo(router);
+        new WalletResource(port).addTo(router);
+        new StubResource().addTo(router);
+        new WalletHistoryResource(port, history, epochMicros).addTo(router);
+        final OrderResource orders = new OrderResource(port, orderParams, history);
+        orders.addTo(router);
+        new OrderListResource(port, new OrderListParams(clientOrderIds), history).addTo(router);
+        new OrderBatchResource(port, orders, meter).addTo(router);
+        new OrderChangeResource(port, orderParams, orders).addTo(router);
+        new OpenOrdersResource(port).addTo(router);
+        new AmendmentResource(port).addTo(router);
+        new AccountResource(port, history).addTo(router);
+        new ListenKeyResource(listenKeys, keys).addTo(router);
+        new LegacyResource(port, clientOrderIds, history).addTo(router);
+        new TransferResource(port).addTo(router);
+        new AdminResource(port).addTo(router);
+        new AdminCreateResource(port).addTo(router);
+        new ApiKeyResource(port, keys, fileExecutor).addTo(router);
+        new AdminChangeResource(port).addTo(router);
+        return new RequestGate(router, keys, meter, port::isBusy, epochMicros);
+    }
+}

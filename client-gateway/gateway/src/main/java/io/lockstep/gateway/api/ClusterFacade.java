@@ -1,0 +1,140 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.ClusterStatus;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.model.ReadModel;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Sends commands and reads the model on behalf of one API request: in its lane, with its idempotency key, and within
+ * its recvWindow and rate limits. Thread-safe and non-blocking.
+ * <p>
+ * Stages on the returned futures run on the cluster agent's thread, or on the caller's if the request is not admitted.
+ * They must not block. A handler returns its last stage, so that any exception becomes the error response.
+ */
+public final class ClusterFacade
+{
+    private final ClusterPort port;
+
+    public ClusterFacade(final ClusterPort port)
+    {
+        this.port = port;
+    }
+
+    /** Sends a command, and completes with its outcome, whatever that is. */
+    public CompletableFuture<Outcome> submit(final HttpCall call, final ClusterCommand command)
+    {
+        return port.submit(call.requester(), command, call.requestKey(command), call.expiresAtUs(), call.handOff())
+            .thenApply((outcome) ->
+            {
+                call.chargeFills(outcome.fills().size());
+                return outcome;
+            });
+    }
+
+    /** Sends a command that must be applied. Any other outcome fails the future with its error response. */
+    public CompletableFuture<Outcome> execute(final HttpCall call, final ClusterCommand command)
+    {
+        return submit(call, command).thenCompose((outcome) -> requireApplied(call, command, outcome));
+    }
+
+    /** Passes an applied outcome on, and fails with the error response for any other. */
+    public CompletableFuture<Outcome> requireApplied(
+        final HttpCall call, final ClusterCommand command, final Outcome outcome)
+    {
+        return isRejected(outcome) ?
+            explain(call, command, outcome, RejectTable.Request.COMMAND).thenCompose(CompletableFuture::failedFuture) :
+            completedFuture(outcome);
+    }
+
+    /** Whether the cluster rejected the command or applied it. An outcome without a verdict throws its error. */
+    public static boolean isRejected(final Outcome outcome)
+    {
+        return switch (outcome.kind())
+        {
+            case APPLIED -> false;
+            case REJECTED -> true;
+            case UNKNOWN -> throw ApiErrors.outcomeUnknown();
+            case EXPIRED -> throw ApiErrors.stale(outcome.detail());
+            case INVALID -> throw ApiErrors.badRequest(
+                -1130, "Data sent for a parameter is not valid.", outcome.detail());
+            case NOT_SENT -> throw ApiErrors.busy(outcome.detail());
+        };
+    }
+
+    /** Builds the error response for a reject, with details from the model if that is available in time. */
+    public CompletableFuture<ApiException> explain(
+        final HttpCall call, final ClusterCommand command, final Outcome outcome, final RejectTable.Request request)
+    {
+        return readOrElse(
+            call,
+            (model) -> RejectExplainer.error(command, outcome, request, port.referenceData(), model),
+            () -> RejectExplainer.error(command, outcome, request, port.referenceData(), null));
+    }
+
+    /**
+     * Reads the model, or fails as busy if it is not available in time. The query must copy any mutable part of the
+     * model that it returns.
+     */
+    public <T> CompletableFuture<T> read(final HttpCall call, final Function<ReadModel, T> query)
+    {
+        return readOrElse(call, query, () ->
+        {
+            throw ApiErrors.busy("the read model is behind, or too many queries are in flight");
+        });
+    }
+
+    /**
+     * As {@link #read}, with a fallback. Use it after a command has been applied, because a busy error would then tell
+     * the client that nothing was sent.
+     */
+    public <T> CompletableFuture<T> readOrElse(
+        final HttpCall call, final Function<ReadModel, T> query, final Supplier<T> fallback)
+    {
+        return port.read(call.requester(), (model) -> call.metered(() -> query.apply(model)), fallback, call.handOff());
+    }
+
+    /** As {@link #read}, for a reader without a result, such as one that passes rows to {@link HttpCall#render}. */
+    public CompletableFuture<Void> withModel(final HttpCall call, final Consumer<ReadModel> reader)
+    {
+        return read(call, (model) ->
+        {
+            reader.accept(model);
+            return null;
+        });
+    }
+
+    /** The fallback for a response that cannot be built without the model, after its command was applied. */
+    public static <T> T outcomeUnknown()
+    {
+        throw ApiErrors.outcomeUnknown();
+    }
+
+    /** See {@link ClusterPort#cancelSignedAtNs}. */
+    public long cancelSignedAtNs(final long accountId, final long clusterTimeNs)
+    {
+        return port.cancelSignedAtNs(accountId, clusterTimeNs);
+    }
+
+    /** See {@link ClusterPort#isUpToDate}. */
+    public boolean isUpToDate()
+    {
+        return port.isUpToDate();
+    }
+
+    public ClusterStatus status()
+    {
+        return port.status();
+    }
+}

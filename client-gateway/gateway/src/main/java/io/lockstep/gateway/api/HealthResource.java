@@ -1,0 +1,57 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.ClusterStatus;
+import io.lockstep.gateway.json.JsonText;
+
+import static io.lockstep.gateway.api.Router.sync;
+
+/** The liveness, readiness and status routes. */
+public final class HealthResource
+{
+    private final ClusterFacade cluster;
+
+    public HealthResource(final ClusterPort port)
+    {
+        this.cluster = new ClusterFacade(port);
+    }
+
+    public void addTo(final Router router)
+    {
+        router.open("GET", "/livez", sync(this::live));
+        router.open("GET", "/readyz", sync(this::ready));
+        router.open("GET", "/status", sync(this::status));
+    }
+
+    private void live(final HttpCall call)
+    {
+        final boolean isAlive = cluster.status().isAlive();
+        call.replyText(isAlive ? 200 : 503, isAlive ? "alive\n" : "the cluster thread is not running\n");
+    }
+
+    private void ready(final HttpCall call)
+    {
+        final String notReady = cluster.status().notReady();
+        call.replyText(null == notReady ? 200 : 503, (null == notReady ? "ready" : notReady) + '\n');
+    }
+
+    private void status(final HttpCall call)
+    {
+        final ClusterStatus status = cluster.status();
+        final JsonText json = new JsonText().beginObject().field("ready", null == status.notReady());
+        if (null != status.notReady())
+        {
+            json.field("reason", status.notReady());
+        }
+        call.reply(json
+            .field("cluster", status.isConnected() ? "CONNECTED" : "CONNECTING")
+            .name("readModel").beginObject()
+            .field("eventSeq", status.eventSeq())
+            .field("ageMs", status.ageMs())
+            .field("versionGaps", status.versionGaps())
+            .field("neededEventSeq", status.neededSeq())
+            .endObject()
+            .field("inFlight", status.inFlight())
+            .endObject());
+    }
+}

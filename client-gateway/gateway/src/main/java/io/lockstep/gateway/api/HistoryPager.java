@@ -1,0 +1,418 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.AggregateTrade;
+import io.lockstep.gateway.model.HistoryPage;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.OlderHistory;
+import io.lockstep.gateway.model.OlderHistory.Dropped;
+import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Pages through orders, order lists, trades and transfers. Entries that the read model has evicted come from the CQL
+ * store; without a store, a page that needs them fails.
+ * <p>
+ * Call its methods inside a read. A page's future may complete on the render thread or on a store thread, so its
+ * entries are copies, and dependent stages must not touch the model.
+ */
+public final class HistoryPager
+{
+    /** Serves only the read model's entries, without a store. */
+    public static final HistoryPager RECENT = new HistoryPager(null, Runnable::run);
+
+    private static final Comparator<OrderState> ORDERS_BY_ID = Comparator.comparingLong(OrderState::orderId);
+    private static final Kind<OrderState> ORDERS = new Kind<>(
+        "orders", OrderState::orderId, ORDERS_BY_ID, OrderView::snapshotOf);
+    private static final Kind<OrderState> ORDERS_BY_TIME = new Kind<>(
+        "orders", OrderState::orderId, Comparator.comparingLong(OrderState::updateTimeNs).thenComparing(ORDERS_BY_ID),
+        OrderView::snapshotOf);
+    private static final Kind<AccountTrade> ACCOUNT_TRADES = new Kind<>(
+        "trades", (trade) -> new Side(trade.trade().tradeId(), trade.isBuyer()),
+        Comparator.comparingLong((trade) -> trade.trade().tradeId()), UnaryOperator.identity());
+    private static final Kind<TradeView> MARKET_TRADES = new Kind<>(
+        "trades", TradeView::tradeId, Comparator.comparingLong(TradeView::tradeId), UnaryOperator.identity());
+    private static final Kind<AggregateTrade> AGGREGATE_TRADES = new Kind<>(
+        "trades", AggregateTrade::firstTradeId, Comparator.comparingLong(AggregateTrade::firstTradeId),
+        UnaryOperator.identity());
+
+    private static final Kind<OrderListView> ORDER_LISTS = new Kind<>(
+        "order lists", OrderListView::orderListId, Comparator.comparingLong(OrderListView::orderListId),
+        (list) -> list.copy(OrderView::snapshotOf));
+
+    private static final String NO_STORE = "there is no store of older ones";
+    private static final String STORE_NOT_REACHED = "the store of older ones cannot be reached";
+
+    private final OlderHistory older;
+    private final Executor executor;
+
+    /** Identifies one side of a trade, because an account may be on both. */
+    private record Side(long tradeId, boolean isBuyer)
+    {
+    }
+
+    /**
+     * How to page one type of entry.
+     *
+     * @param name the plural, for error details.
+     * @param key identifies an entry.
+     * @param order sorts a page.
+     * @param copy copies an entry for another thread.
+     */
+    private record Kind<T>(String name, Function<T, Object> key, Comparator<T> order, UnaryOperator<T> copy)
+    {
+    }
+
+    /**
+     * @param older the store, or null if there is none.
+     * @param executor runs the store's queries, which block.
+     */
+    public HistoryPager(final OlderHistory older, final Executor executor)
+    {
+        this.older = older;
+        this.executor = executor;
+    }
+
+    public void trades(
+        final HttpCall call,
+        final ReadModel model,
+        final AccountView account,
+        final HistoryQuery query,
+        final Consumer<List<AccountTrade>> reader,
+        final String... bounds)
+    {
+        final HistoryPage<AccountTrade> page = account.trades(query);
+        final long accountId = account.accountId();
+        final Dropped dropped = droppedFrom(page, model);
+        complete(
+            call, query, page, ACCOUNT_TRADES, () -> older.trades(accountId, query, dropped), reader, bounds);
+    }
+
+    public void orders(
+        final HttpCall call,
+        final ReadModel model,
+        final AccountView account,
+        final HistoryQuery query,
+        final Consumer<List<OrderState>> reader,
+        final String... bounds)
+    {
+        final HistoryPage<OrderState> page = account.orders(query);
+        final long accountId = account.accountId();
+        final Dropped dropped = droppedFrom(page, model);
+        complete(
+            call, query, page, query.isByTime() ? ORDERS_BY_TIME : ORDERS,
+            () -> older.orders(accountId, query, dropped), reader, bounds);
+    }
+
+    public void orderLists(
+        final HttpCall call,
+        final ReadModel model,
+        final HistoryQuery query,
+        final Consumer<List<OrderListView>> reader,
+        final String... bounds)
+    {
+        final long accountId = call.accountId();
+        final HistoryPage<OrderListView> page = model.orderLists().page(accountId, query);
+        final Dropped dropped = droppedFrom(page, model);
+        complete(
+            call, query, page, ORDER_LISTS, () -> older.orderLists(accountId, query, dropped), reader, bounds);
+    }
+
+    public void marketTrades(
+        final HttpCall call,
+        final ReadModel model,
+        final HistoryQuery query,
+        final Consumer<List<TradeView>> reader,
+        final String... bounds)
+    {
+        final HistoryPage<TradeView> page = model.book(query.instrumentId()).trades(query);
+        final long chainId = model.chainId();
+        complete(
+            call, query, page, MARKET_TRADES, () -> older.marketTrades(query, chainId, page.lastDroppedId()), reader,
+            bounds);
+    }
+
+    public void aggregateTrades(
+        final HttpCall call,
+        final ReadModel model,
+        final HistoryQuery query,
+        final Consumer<List<AggregateTrade>> reader,
+        final String... bounds)
+    {
+        final HistoryPage<AggregateTrade> page = model.book(query.instrumentId()).aggregateTrades().page(query);
+        final long chainId = model.chainId();
+        complete(
+            call, query, page, AGGREGATE_TRADES, () -> older.aggregateTrades(query, chainId, page.lastDroppedId()),
+            reader, bounds);
+    }
+
+    private static Dropped droppedFrom(final HistoryPage<?> page, final ReadModel model)
+    {
+        return new Dropped(model.chainId(), page.lastDroppedEventSeq(), page.lastDroppedNs());
+    }
+
+    private <T> void complete(
+        final HttpCall call,
+        final HistoryQuery query,
+        final HistoryPage<T> page,
+        final Kind<T> kind,
+        final Supplier<List<T>> lookUp,
+        final Consumer<List<T>> reader,
+        final String... bounds)
+    {
+        final List<T> kept = page.entries().stream().map(kind.copy()).toList();
+        if (page.isWhole())
+        {
+            call.render(kept.size(), () -> reader.accept(kept));
+            return;
+        }
+        ask(call, (store) -> evictedError(call, page, kind.name(), store, bounds), () ->
+            reader.accept(merge(lookUp.get(), kept, query, kind)));
+    }
+
+    /**
+     * Runs a store query on a thread that may block.
+     *
+     * @param errorFor builds the error for an absent or unreachable store, given a text that says which.
+     */
+    private void ask(final HttpCall call, final Function<String, ApiException> errorFor, final Runnable question)
+    {
+        if (null == older)
+        {
+            throw errorFor.apply(NO_STORE);
+        }
+        final ApiException notReached = errorFor.apply(STORE_NOT_REACHED);
+        try
+        {
+            executor.execute(() -> call.run(() ->
+            {
+                if (!older.isThere())
+                {
+                    throw notReached;
+                }
+                question.run();
+            }));
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            throw ApiErrors.busy("too many look-ups of older history are under way");
+        }
+    }
+
+    /** A page of deposits or withdrawals, newest first. */
+    public void movements(
+        final HttpCall call,
+        final ReadModel model,
+        final boolean isDeposit,
+        final HistoryQuery query,
+        final Predicate<MoneyMovement> filter,
+        final Consumer<List<MoneyMovement>> reader)
+    {
+        final AccountView account = call.accountIn(model);
+        final HistoryPage<MoneyMovement> page = account.money().movements(isDeposit, query, filter);
+        if (page.isWhole())
+        {
+            call.render(page.entries().size(), () -> reader.accept(page.entries()));
+            return;
+        }
+        final long accountId = account.accountId();
+        final Dropped dropped = droppedFrom(page, model);
+        ask(
+            call,
+            (store) -> evictedError(call, page, isDeposit ? "deposits" : "withdrawals", store, "startTime"),
+            () -> reader.accept(Stream.concat(
+                page.entries().stream(), older.movements(accountId, isDeposit, query, filter, dropped).stream())
+                .limit(query.limit()).toList()));
+    }
+
+    /**
+     * The account's latest order with this client order id in a market. Clients use it to check whether an order has
+     * arrived, so an order that cannot be found is reported as unknown. The detail says how far back the search went.
+     */
+    public void order(
+        final HttpCall call,
+        final ReadModel model,
+        final Instrument instrument,
+        final String clientOrderId,
+        final Consumer<OrderState> reader)
+    {
+        final AccountView account = call.accountIn(model);
+        final HistoryPage<OrderState> oldest = account.orders(new HistoryQuery(
+            instrument.instrumentId(), HistoryQuery.ANY_ORDER, 0, 0, Long.MAX_VALUE, false, true, 1));
+        final String unknown = "origClientOrderId: " + clientOrderId + " is no order of this account in " +
+            instrument.compactSymbol();
+        if (oldest.isWhole())
+        {
+            throw unknownOrder(unknown);
+        }
+        final long accountId = account.accountId();
+        final Dropped dropped = droppedFrom(oldest, model);
+        ask(
+            call,
+            (store) -> unknownOrder(unknown + " after order " + oldest.lastDroppedId() +
+                "; the orders before are no longer kept here, and " + store),
+            () ->
+            {
+                final OrderState order = older.order(accountId, instrument.instrumentId(), clientOrderId, dropped);
+                if (null == order)
+                {
+                    throw unknownOrder(unknown);
+                }
+                reader.accept(order);
+            });
+    }
+
+    /**
+     * Completes an order that the model has evicted and the cluster still reports. Reports lack some terms, so the
+     * store's copy is preferred. The report is used if the store is absent, down or behind.
+     */
+    public void withStoredTerms(
+        final HttpCall call, final long chainId, final OrderState reported, final Consumer<OrderState> reader)
+    {
+        if (null == older || null != reported.selfTradePrevention())
+        {
+            reader.accept(reported);
+            return;
+        }
+        try
+        {
+            executor.execute(() -> call.run(() -> reader.accept(storedOr(reported, chainId))));
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            reader.accept(reported);
+        }
+    }
+
+    private OrderState storedOr(final OrderState reported, final long chainId)
+    {
+        try
+        {
+            final OrderState stored = older.isThere() ? older.closedOrder(reported.orderId(), chainId) : null;
+            return null != stored && stored.status() == reported.status() ? stored : reported;
+        }
+        catch (final ApiException ex)
+        {
+            return reported;
+        }
+    }
+
+    /** Looks up an order list that the model does not have. */
+    public void orderList(
+        final HttpCall call,
+        final ReadModel model,
+        final OrderName name,
+        final Consumer<OrderListView> reader)
+    {
+        final boolean isById = OrderState.NONE != name.orderId();
+        final long accountId = call.accountId();
+        final HistoryPage<OrderListView> later = model.orderLists().page(accountId, new HistoryQuery(
+            HistoryQuery.EVERYWHERE, HistoryQuery.ANY_ORDER, isById ? name.orderId() : 0, 0, Long.MAX_VALUE, false,
+            true, 1));
+        if (later.isWhole())
+        {
+            throw unknownList(name, "");
+        }
+        final Dropped dropped = droppedFrom(later, model);
+        final String lacking = "the lists up to id " + later.lastDroppedId() + " are no longer kept here, and ";
+        ask(
+            call,
+            (store) -> isById ? ApiErrors.tooFarBack(lacking + store) : unknownList(name, "; " + lacking + store),
+            () ->
+            {
+                final OrderListView list =
+                    older.orderList(accountId, name.orderId(), name.clientOrderId(), dropped);
+                if (null == list)
+                {
+                    throw unknownList(name, "");
+                }
+                reader.accept(list);
+            });
+    }
+
+    /** The error for a list that matches neither the id, nor both ids if both were sent. */
+    public static ApiException unknownList(final OrderName name, final String more)
+    {
+        return ApiErrors.badRequest(
+            -2018, "Order list does not exist.",
+            (OrderState.NONE == name.orderId() ? "origClientOrderId: " + name.clientOrderId() :
+            "orderListId: " + name.orderId() + (name.hasBoth() ? " with origClientOrderId " + name.clientOrderId() :
+            "")) + " is no list of this account" + more);
+    }
+
+    private static ApiException unknownOrder(final String detail)
+    {
+        return RejectTable.errorOf(RejectCode.UNKNOWN_ORDER, RejectTable.Request.QUERY, detail);
+    }
+
+    /**
+     * Both inputs are complete up to the limit, so the merged page is too. For an entry in both, the model's copy wins.
+     */
+    private static <T> List<T> merge(
+        final List<T> older, final List<T> kept, final HistoryQuery query, final Kind<T> kind)
+    {
+        final Map<Object, T> all = new HashMap<>();
+        older.forEach((entry) -> all.put(kind.key().apply(entry), entry));
+        kept.forEach((entry) -> all.put(kind.key().apply(entry), entry));
+        final List<T> page = new ArrayList<>(all.values());
+        page.sort(kind.order());
+        final int size = Math.min(query.limit(), page.size());
+        return query.isOldestFirst() ? page.subList(0, size) : page.subList(page.size() - size, page.size());
+    }
+
+    /**
+     * The error for a page with evicted entries. Omitting them silently would be wrong, so it names the available
+     * range.
+     */
+    private static ApiException evictedError(
+        final HttpCall call,
+        final HistoryPage<?> page,
+        final String entries,
+        final String store,
+        final String... bounds)
+    {
+        final long lastDroppedTime = call.time(page.lastDroppedNs());
+        final List<String> wanted = new ArrayList<>();
+        for (final String bound : bounds)
+        {
+            wanted.add(bound + '=' + (1 + ("startTime".equals(bound) ? lastDroppedTime : page.lastDroppedId())));
+        }
+        final StringBuilder detail = new StringBuilder("the ").append(entries).append(" up to id ")
+            .append(page.lastDroppedId()).append(" and time ").append(lastDroppedTime)
+            .append(" are no longer kept here, and ").append(store);
+        if (!wanted.isEmpty())
+        {
+            detail.append("; send ").append(String.join(" or ", wanted)).append(" or more");
+        }
+        if (!page.entries().isEmpty())
+        {
+            detail.append(wanted.isEmpty() ? "; send " : ", or for the newest ").append("limit=")
+                .append(page.entries().size());
+        }
+        return ApiErrors.tooFarBack(detail.toString());
+    }
+}

@@ -1,0 +1,534 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.http.ReplySink;
+import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.limits.FillLimits;
+import io.lockstep.gateway.limits.ReadTimeLimits;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.sbe.client.AttributedCommandEncoder;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.RejectCode;
+import org.agrona.collections.MutableReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/**
+ * One API request and its single response. The request is parsed on the event loop. Any thread may reply, and a second
+ * reply is dropped.
+ */
+public final class HttpCall
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(HttpCall.class);
+    private static final String JSON = "application/json;charset=UTF-8";
+    private static final String TEXT = "text/plain;charset=UTF-8";
+
+    private final String method;
+    private final String path;
+    private final Params params;
+    private final ReplySink sink;
+    private final DeferredHandOff handOff;
+    private final AtomicBoolean isAnswered = new AtomicBoolean();
+    private ErrorStyle errorStyle = ErrorStyle.BINANCE;
+    private ResponseTimeUnit answerTimes = ResponseTimeUnit.MILLISECOND;
+    private String acceptedTypes = "";
+    private ApiKey key;
+    private Supplier<byte[]> signedBytes;
+    private int partNumber;
+    private long signedAtNs;
+    private long expiresAtUs;
+    private InetAddress address;
+    private String reason;
+    private IntConsumer answerListener;
+    private IntConsumer sizeListener;
+    private Requester requester = Requester.ANONYMOUS;
+    private RenderQueue renderQueue;
+    private ReadTimeLimits readTimeLimits;
+    /** Null unless the request places orders. */
+    private FillLimits fillLimits;
+    private int reservedRows;
+
+    /** The JSON format of an error. */
+    public enum ErrorStyle
+    {
+        /** {@code {code,msg}}. */
+        BINANCE,
+        /** {@code {code,msg}} and the {@code status}, {@code success} and {@code message} fields of the legacy API. */
+        LEGACY
+    }
+
+    /** The response to a sub-request. The error is null on success. */
+    public record PartResponse(String json, ApiException error)
+    {
+    }
+
+    private static final class PartSink implements ReplySink
+    {
+        private final CompletableFuture<PartResponse> response = new CompletableFuture<>();
+        private ApiException error;
+
+        @Override
+        public void error(final ApiException reason)
+        {
+            error = reason;
+        }
+
+        @Override
+        public void send(final int httpStatus, final String contentType, final String body)
+        {
+            response.complete(new PartResponse(body, error));
+        }
+    }
+
+    HttpCall(final String method, final String path, final Params params, final ReplySink sink)
+    {
+        this(method, path, params, sink, new DeferredHandOff());
+    }
+
+    private HttpCall(
+        final String method,
+        final String path,
+        final Params params,
+        final ReplySink sink,
+        final DeferredHandOff handOff)
+    {
+        this.handOff = handOff;
+        this.method = method;
+        this.path = path;
+        this.params = params;
+        this.sink = sink;
+    }
+
+    /**
+     * Handles a sub-request, such as one order of a batch. It shares the API key, and has its own parameters and
+     * response. Its errors are part of that response, so the future never fails.
+     */
+    public CompletableFuture<PartResponse> handlePart(final int number, final Router.Handler handler)
+    {
+        final PartSink partSink = new PartSink();
+        final HttpCall part = new HttpCall(method, path, new Params(), partSink, handOff);
+        part.partNumber = number;
+        part.signedBytes = signedBytes;
+        part.key = key;
+        part.signedAtNs = signedAtNs;
+        part.expiresAtUs = expiresAtUs;
+        part.answerTimes = answerTimes;
+        part.fillLimits = fillLimits;
+        part.admitted(requester, renderQueue, readTimeLimits);
+        part.start(handler);
+        return partSink.response;
+    }
+
+    /** Runs the route's handler. An exception from it or from any of its stages becomes the error response. */
+    void handle(final Router.Handler handler)
+    {
+        try
+        {
+            start(handler);
+        }
+        finally
+        {
+            handOff.release();
+        }
+    }
+
+    private void start(final Router.Handler handler)
+    {
+        run(() -> handler.handle(this).exceptionally(this::onStageFailed));
+    }
+
+    private Void onStageFailed(final Throwable error)
+    {
+        try
+        {
+            failWith(error instanceof CompletionException && null != error.getCause() ? error.getCause() : error);
+        }
+        catch (final Throwable ex)
+        {
+            // This is the last stage, so its future would swallow the exception.
+            LOGGER.error("{} {}: cannot send the error response", method, path, ex);
+        }
+        return null;
+    }
+
+    Executor handOff()
+    {
+        return handOff;
+    }
+
+    void limitFills(final FillLimits limits)
+    {
+        fillLimits = limits;
+    }
+
+    void chargeFills(final int fills)
+    {
+        if (null != fillLimits)
+        {
+            fillLimits.charge(accountId(), fills);
+        }
+    }
+
+    /** The parameters of the query and the body. */
+    public Params params()
+    {
+        return params;
+    }
+
+    /** The account of the API key. It never comes from a parameter. */
+    public long accountId()
+    {
+        return key.accountId();
+    }
+
+    /** The API key's account in the model. Throws if the exchange has no such account. */
+    public AccountView accountIn(final ReadModel model)
+    {
+        final AccountView account = model.account(accountId());
+        if (null == account)
+        {
+            throw RejectTable.errorOf(RejectCode.UNKNOWN_ACCOUNT, RejectTable.Request.QUERY);
+        }
+        return account;
+    }
+
+    /** The request's API key; null on a public route. */
+    public ApiKey key()
+    {
+        return key;
+    }
+
+    public boolean permits(final Permission permission)
+    {
+        return key.permits(permission);
+    }
+
+    /** The end of the request's recvWindow, in microseconds since the epoch. */
+    public long expiresAtUs()
+    {
+        return expiresAtUs;
+    }
+
+    /** The client's timestamp on the request, in nanoseconds since the epoch. */
+    public long signedAtNs()
+    {
+        return signedAtNs;
+    }
+
+    void signedBy(final ApiKey signer, final long timeNs, final long expiryUs)
+    {
+        key = signer;
+        signedAtNs = timeNs;
+        expiresAtUs = expiryUs;
+    }
+
+    void admitted(final Requester origin, final RenderQueue queue, final ReadTimeLimits limits)
+    {
+        requester = origin;
+        renderQueue = queue;
+        readTimeLimits = limits;
+    }
+
+    Requester requester()
+    {
+        return requester;
+    }
+
+    /** Runs a query on the read model's thread. In the query lane, its CPU time is charged to the client. */
+    <T> T metered(final Supplier<T> query)
+    {
+        if (Requester.Lane.QUERY != requester.lane())
+        {
+            return query.get();
+        }
+        final MutableReference<T> result = new MutableReference<>();
+        readTimeLimits.run(requester.clientId(), () -> result.set(query.get()));
+        return result.get();
+    }
+
+    /**
+     * Reserves space in the render queue until the response is sent, or throws if it is full. Only the first call
+     * counts.
+     */
+    public void reserve(final int rows)
+    {
+        if (0 == reservedRows && rows > RenderQueue.MAX_INLINE_ROWS)
+        {
+            renderQueue.reserve(requester, rows);
+            reservedRows = rows;
+        }
+    }
+
+    /** Runs a renderer that replies. With many rows it runs on the render thread, so it must not touch the model. */
+    public void render(final int rows, final Runnable renderer)
+    {
+        if (rows <= RenderQueue.MAX_INLINE_ROWS)
+        {
+            renderer.run();
+            return;
+        }
+        reserve(rows);
+        renderQueue.execute(requester, () -> run(renderer));
+    }
+
+    /** Replies with a JSON array. The rows must be immutable, as for {@link #render}. */
+    public <T> void replyList(final Collection<T> rows, final BiConsumer<JsonText, T> writer)
+    {
+        render(rows.size(), () ->
+        {
+            final JsonText json = new JsonText().beginArray();
+            rows.forEach((row) -> writer.accept(json, row));
+            reply(json.endArray());
+        });
+    }
+
+    /** Sets the bytes that are equal in all copies of this request. */
+    void signedBytes(final Supplier<byte[]> bytes)
+    {
+        signedBytes = bytes;
+    }
+
+    /** The idempotency key of one of this request's commands; null for a query. */
+    public RequestKey requestKey(final ClusterCommand command)
+    {
+        final String step = command.step();
+        return null == step ? null : requestKey(step);
+    }
+
+    public RequestKey requestKey(final String step)
+    {
+        final String origin = key.key() + ' ' + method + ' ' + canonicalPath() + ' ' + partNumber + ' ' + step;
+        return RequestKey.of(
+            signedAtNs,
+            ClientOrderIdRule.BINANCE == key.clientOrderIdRule() ?
+                ClientOrderIdReuse.AFTER_CLOSE : ClientOrderIdReuse.AS_COMMAND,
+            origin.getBytes(StandardCharsets.UTF_8), signedBytes.get());
+    }
+
+    /** A signature need not cover the path, so the same bytes at an alias of a legacy route are a copy too. */
+    private String canonicalPath()
+    {
+        return "/api/orders".equals(path) ? "/api/v1/order/create" : path.replace("/api/v1/user/", "/api/v1/");
+    }
+
+    /** Sets a listener that gets the HTTP status just before the response is sent. */
+    void whenAnswered(final IntConsumer listener)
+    {
+        answerListener = listener;
+    }
+
+    /** Sets a listener that gets the body's length just before the response is sent. */
+    void whenSized(final IntConsumer listener)
+    {
+        sizeListener = listener;
+    }
+
+    void cameFrom(final InetAddress client)
+    {
+        address = client;
+    }
+
+    /** The client's IP address, or null if unknown. */
+    InetAddress address()
+    {
+        return address;
+    }
+
+    void reason(final String text)
+    {
+        reason = text;
+    }
+
+    /** Attributes a change to this request's API key and reason. The key is truncated to fit the audit record. */
+    public ClusterCommand attributed(final ClusterCommand.Change change)
+    {
+        final String name = key.key();
+        final int length = Math.min(name.length(), AttributedCommandEncoder.requestedByLength());
+        return change.by(name.substring(0, length), reason);
+    }
+
+    public boolean isLimitedToAddresses()
+    {
+        return !key.addresses().texts().isEmpty();
+    }
+
+    public boolean isSignedBy(final ApiKey other)
+    {
+        return key.key().equals(other.key());
+    }
+
+    void answerTimes(final ResponseTimeUnit unit)
+    {
+        answerTimes = unit;
+    }
+
+    /**
+     * Converts nanoseconds since the epoch to the client's time unit. Every timestamp in a response goes through here.
+     */
+    public long time(final long timeNs)
+    {
+        return answerTimes.of(timeNs);
+    }
+
+    String method()
+    {
+        return method;
+    }
+
+    String path()
+    {
+        return path;
+    }
+
+    void accept(final String types)
+    {
+        acceptedTypes = null == types ? "" : types.toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether the {@code Accept} header names the content type. A wildcard does not count. */
+    boolean accepts(final String contentType)
+    {
+        return acceptedTypes.contains(contentType);
+    }
+
+    /** Adds a response header. Call it before replying. */
+    public void header(final String name, final long value)
+    {
+        header(name, Long.toString(value));
+    }
+
+    /** Adds a response header. Call it before replying. */
+    public void header(final String name, final String value)
+    {
+        sink.header(name, value);
+    }
+
+    void errorStyle(final ErrorStyle style)
+    {
+        errorStyle = style;
+    }
+
+    public void reply(final JsonText json)
+    {
+        reply(200, json);
+    }
+
+    public void reply(final int httpStatus, final JsonText json)
+    {
+        send(httpStatus, JSON, json.toString());
+    }
+
+    /** Replies with JSON that is already rendered. */
+    public void replyJson(final String json)
+    {
+        send(200, JSON, json);
+    }
+
+    public void replyText(final int httpStatus, final String text)
+    {
+        send(httpStatus, TEXT, text);
+    }
+
+    /** Replies with status 200 and any content type. */
+    public void reply(final String contentType, final String body)
+    {
+        send(200, contentType, body);
+    }
+
+    /** Runs work, and turns any exception from it into the error response. */
+    public void run(final Runnable work)
+    {
+        try
+        {
+            work.run();
+        }
+        catch (final Throwable ex)
+        {
+            failWith(ex);
+        }
+    }
+
+    private void failWith(final Throwable cause)
+    {
+        if (cause instanceof ApiException error)
+        {
+            fail(error);
+            return;
+        }
+        LOGGER.error("{} {} failed", method, path, cause);
+        fail(new ApiException(
+            500, -1000, "An unknown error occurred while processing the request.", "see the gateway's log", null));
+    }
+
+    public void fail(final ApiException error)
+    {
+        if (error.retryAfterSeconds() > 0)
+        {
+            header("Retry-After", error.retryAfterSeconds());
+        }
+        final JsonText json = new JsonText().beginObject();
+        if (ErrorStyle.LEGACY == errorStyle)
+        {
+            json.field("status", 1).field("success", false);
+        }
+        json.field("code", error.code()).field("msg", error.getMessage());
+        if (ErrorStyle.LEGACY == errorStyle)
+        {
+            json.field("message", error.getMessage());
+        }
+        if (null != error.detail())
+        {
+            json.field("detail", error.detail());
+        }
+        if (null != error.reject())
+        {
+            json.field("reject", error.reject().name());
+        }
+        sink.error(error);
+        reply(error.httpStatus(), json.endObject());
+    }
+
+    private void send(final int httpStatus, final String contentType, final String body)
+    {
+        if (isAnswered.compareAndSet(false, true))
+        {
+            if (null != answerListener)
+            {
+                answerListener.accept(httpStatus);
+            }
+            if (0 != reservedRows)
+            {
+                renderQueue.release(requester, reservedRows);
+            }
+            if (null != sizeListener)
+            {
+                sizeListener.accept(body.length());
+            }
+            sink.send(httpStatus, contentType, body);
+        }
+        else
+        {
+            LOGGER.error("{} {} was answered twice; dropping the second response, status {}", method, path, httpStatus);
+        }
+    }
+}

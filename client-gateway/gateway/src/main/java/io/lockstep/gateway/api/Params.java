@@ -1,0 +1,351 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.json.Decimals;
+import io.lockstep.gateway.security.TimeWindow;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/**
+ * The parameters of one request, from its query and its body. Each may appear once in either; if it is in both, the
+ * query wins. {@link #requireAllRead()} rejects parameters that no handler has read, so none is ignored silently.
+ * Errors are {@code ApiException}s that name the parameter. Not thread-safe.
+ */
+public final class Params
+{
+    /** The format of client order ids and transfer ids. */
+    public static final Pattern REQUEST_ID = Pattern.compile("^[A-Za-z0-9-_.:/]{1,36}$");
+
+    private static final int MAX_COUNT = 64;
+    private static final long MAX_ID = (1L << 53) - 1;
+    /** The last microsecond whose nanoseconds fit in a long. */
+    private static final long MAX_TIME = Long.MAX_VALUE / 1_000 - 1;
+    private static final Pattern NAME = Pattern.compile("^[A-Za-z0-9_-]{1,64}$");
+    private static final Pattern DIGITS = Pattern.compile("^[0-9]{1,20}$");
+
+    private final List<Param> params = new ArrayList<>(16);
+    private int queryCount;
+
+    private static final class Param
+    {
+        private final String name;
+        private final List<String> values;
+        private final boolean isList;
+        private boolean read;
+        private boolean isAlsoInBody;
+
+        private Param(final String name, final List<String> values, final boolean isList)
+        {
+            this.name = name;
+            this.values = values;
+            this.isList = isList;
+        }
+    }
+
+    /** Adds the parameters of a percent-encoded query or form. */
+    public void addEncoded(final String raw)
+    {
+        int start = 0;
+        while (start < raw.length())
+        {
+            final int separator = raw.indexOf('&', start);
+            final int end = separator < 0 ? raw.length() : separator;
+            if (end > start)
+            {
+                final int equals = raw.indexOf('=', start);
+                final boolean hasValue = equals >= 0 && equals < end;
+                final String name = PercentDecoder.decode(raw.substring(start, hasValue ? equals : end));
+                add(name, hasValue ? PercentDecoder.decode(raw.substring(equals + 1, end)) : "");
+            }
+            start = end + 1;
+        }
+    }
+
+    /** Marks the end of the query; later parameters are from the body. */
+    public void endQuery()
+    {
+        queryCount = params.size();
+    }
+
+    public void add(final String name, final String value)
+    {
+        add(name, Collections.singletonList(value), false);
+    }
+
+    /** Adds a parameter. Unless {@code isList} is set, it has exactly one value. */
+    public void add(final String name, final List<String> values, final boolean isList)
+    {
+        if (!NAME.matcher(name).matches())
+        {
+            throw ApiErrors.badRequest(
+                -1100, "Illegal characters found in a parameter.", "parameter name: must match " + NAME);
+        }
+        final Param same = find(name);
+        if (null != same)
+        {
+            if (params.indexOf(same) < queryCount && !same.isAlsoInBody)
+            {
+                same.isAlsoInBody = true;
+                return;
+            }
+            throw ApiErrors.repeated(name);
+        }
+        if (params.size() == MAX_COUNT)
+        {
+            throw ApiErrors.badRequest(
+                -1101, "Too many parameters sent for this endpoint.", "at most " + MAX_COUNT + " parameters");
+        }
+        params.add(new Param(name, values, isList));
+    }
+
+    /** Whether a parameter was sent. Does not mark it as read. */
+    public boolean has(final String name)
+    {
+        return null != find(name);
+    }
+
+    /** Visits each parameter as it was sent. Does not mark it as read. */
+    void forEach(final BiConsumer<String, List<String>> action)
+    {
+        params.forEach((param) -> action.accept(param.name, param.values));
+    }
+
+    /** The value as it was sent, or null. Does not mark it as read. */
+    String peek(final String name)
+    {
+        final Param param = find(name);
+        return null == param || param.values.isEmpty() ? null : param.values.get(0);
+    }
+
+    /** The value, which is never empty; null if the parameter is absent. */
+    public String optional(final String name)
+    {
+        final Param param = find(name);
+        if (null == param)
+        {
+            return null;
+        }
+        param.read = true;
+        if (param.isList)
+        {
+            throw ApiErrors.invalid(name, "must be one value, not a list");
+        }
+        final String value = param.values.get(0);
+        if (value.isEmpty())
+        {
+            throw ApiErrors.empty(name);
+        }
+        return value;
+    }
+
+    public String mandatory(final String name)
+    {
+        final Param param = find(name);
+        if (null == param || !param.isList && param.values.get(0).isEmpty())
+        {
+            throw ApiErrors.mandatory(name);
+        }
+        return optional(name);
+    }
+
+    /** A mandatory list. A single value is split at its commas. */
+    public List<String> mandatoryList(final String name)
+    {
+        final Param param = find(name);
+        if (null == param || param.values.isEmpty())
+        {
+            throw ApiErrors.mandatory(name);
+        }
+        param.read = true;
+        return param.isList ? param.values : List.of(param.values.get(0).split(",", MAX_COUNT));
+    }
+
+    public long mandatoryLong(final String name, final long min, final long max)
+    {
+        return parseLong(name, mandatory(name), min, max);
+    }
+
+    public long optionalLong(final String name, final long min, final long max, final long defaultValue)
+    {
+        final String text = optional(name);
+        return null == text ? defaultValue : parseLong(name, text, min, max);
+    }
+
+    /** Reads a time in milliseconds or microseconds, and returns nanoseconds since the epoch. */
+    public long mandatoryTimeNs(final String name)
+    {
+        final long time = mandatoryLong(name, 1, MAX_TIME);
+        return TimeWindow.unitOf(time).toNanos(time);
+    }
+
+    /** Reads a time in milliseconds or microseconds, and returns nanoseconds since the epoch. */
+    public long optionalTimeNs(final String name, final long defaultTimeNs)
+    {
+        if (!has(name))
+        {
+            return defaultTimeNs;
+        }
+        final long time = optionalLong(name, 0, MAX_TIME, 0);
+        return TimeWindow.unitOf(time).toNanos(time);
+    }
+
+    /**
+     * Reads the inclusive end of a time range, in milliseconds or microseconds. Returns the last nanosecond of that
+     * unit, or {@code Long.MAX_VALUE} if the parameter is absent.
+     */
+    public long optionalEndTimeNs(final String name)
+    {
+        if (!has(name))
+        {
+            return Long.MAX_VALUE;
+        }
+        final long time = optionalLong(name, 0, MAX_TIME, 0);
+        return TimeWindow.unitOf(time).toNanos(time + 1) - 1;
+    }
+
+    /** An optional id of an account, order or trade. */
+    public long optionalId(final String name, final long defaultValue)
+    {
+        return optionalLong(name, 0, MAX_ID, defaultValue);
+    }
+
+    public String mandatoryRequestId(final String name)
+    {
+        mandatory(name);
+        return optionalRequestId(name);
+    }
+
+    /** The time at which a transfer was first requested; {@link ExchangeCommands#NOW} if the parameter is absent. */
+    public long requestTimeNs(final String name)
+    {
+        return has(name) ? mandatoryTimeNs(name) : ExchangeCommands.NOW;
+    }
+
+    /** A client order id or transfer id of 1 to 36 legal characters; null if absent. */
+    public String optionalRequestId(final String name)
+    {
+        final String text = optional(name);
+        if (null != text && !REQUEST_ID.matcher(text).matches())
+        {
+            throw ApiErrors.illegal(name, REQUEST_ID.pattern());
+        }
+        return text;
+    }
+
+    /** Reads a decimal, and returns its exact mantissa at the given scale. */
+    public long mandatoryDecimal(final String name, final int scale)
+    {
+        return parseDecimal(name, mandatory(name), scale);
+    }
+
+    /** Reads a decimal, and returns its exact mantissa at the given scale. */
+    public long optionalDecimal(final String name, final int scale, final long defaultValue)
+    {
+        final String text = optional(name);
+        return null == text ? defaultValue : parseDecimal(name, text, scale);
+    }
+
+    /** As {@link #mandatoryDecimal}, but the value may be negative. */
+    public long mandatorySignedDecimal(final String name, final int scale)
+    {
+        final String text = mandatory(name);
+        return text.startsWith("-") ?
+            -parseDecimal(name, text.substring(1), scale) : parseDecimal(name, text, scale);
+    }
+
+    /** False if the parameter is absent. */
+    public boolean optionalBoolean(final String name)
+    {
+        final String text = optional(name);
+        if (null == text)
+        {
+            return false;
+        }
+        if (!"true".equalsIgnoreCase(text) && !"false".equalsIgnoreCase(text))
+        {
+            throw ApiErrors.invalid(name, "must be true or false");
+        }
+        return "true".equals(text.toLowerCase(Locale.ROOT));
+    }
+
+    /** Throws if the request has a parameter that was not read. */
+    public void requireAllRead()
+    {
+        int readCount = 0;
+        StringBuilder unread = null;
+        for (final Param param : params)
+        {
+            if (param.read)
+            {
+                readCount++;
+            }
+            else
+            {
+                unread = null == unread ? new StringBuilder() : unread.append(", ");
+                unread.append(param.name);
+            }
+        }
+        if (null != unread)
+        {
+            throw ApiErrors.unread(readCount, params.size(), unread.toString());
+        }
+    }
+
+    private Param find(final String name)
+    {
+        for (final Param param : params)
+        {
+            if (param.name.equals(name))
+            {
+                return param;
+            }
+        }
+        return null;
+    }
+
+    private static long parseLong(final String name, final String text, final long min, final long max)
+    {
+        if (!DIGITS.matcher(text).matches())
+        {
+            throw ApiErrors.illegal(name, DIGITS.pattern());
+        }
+        try
+        {
+            final long value = Long.parseLong(text);
+            if (value >= min && value <= max)
+            {
+                return value;
+            }
+        }
+        catch (final NumberFormatException ex)
+        {
+            // Twenty digits may overflow a long. That gets the range error below.
+        }
+        throw ApiErrors.invalid(name, "must be " + min + " to " + max + ", not " + text);
+    }
+
+    private static long parseDecimal(final String name, final String text, final int scale)
+    {
+        final long mantissa = Decimals.parse(text, scale);
+        if (Decimals.MALFORMED == mantissa)
+        {
+            throw ApiErrors.illegal(name, Decimals.LEGAL);
+        }
+        if (Decimals.TOO_PRECISE == mantissa)
+        {
+            throw ApiErrors.tooPrecise(name, scale);
+        }
+        if (Decimals.TOO_LARGE == mantissa)
+        {
+            throw ApiErrors.invalid(
+                name, "must be at most " + Decimals.toText(Long.MAX_VALUE, scale) + ", not " + text);
+        }
+        return mantissa;
+    }
+}

@@ -1,0 +1,328 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterCommand.AmendOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.CancelOrderList;
+import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
+import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.json.Decimals;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.ContingencyType;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+/**
+ * Explains a reject by the limit that the command broke and the offending value. The exchange returns only a code; the
+ * numbers come from the command, the instrument and the read model. Stateless.
+ */
+final class RejectExplainer
+{
+    private RejectExplainer()
+    {
+    }
+
+    /**
+     * The error response for a rejected command.
+     *
+     * @param model the read model after the reject; null if it was not available in time.
+     */
+    static ApiException error(
+        final ClusterCommand command,
+        final Outcome outcome,
+        final RejectTable.Request request,
+        final ReferenceData data,
+        final ReadModel model)
+    {
+        final RejectCode reject = outcome.reject();
+        if (command instanceof NewOrderList list)
+        {
+            return ofList(list, outcome, request, data, model);
+        }
+        if (RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS == reject || RejectCode.TOO_MANY_ORDERS_IN_A_DAY == reject)
+        {
+            return tooManyOrders(outcome);
+        }
+        if (command instanceof NewOrder newOrder)
+        {
+            final OrderRequest order = newOrder.terms();
+            final Instrument instrument = data.instrument(order.instrumentId());
+            return OrderFilters.failures(order, instrument, model).stream()
+                .filter((failure) -> reject == failure.reject()).findFirst()
+                .map(OrderFilters.Failure::error)
+                .orElseGet(() -> RejectTable.errorOf(reject, request, ofOrder(newOrder, outcome, instrument, model)));
+        }
+        if (command instanceof ReplaceOrder order)
+        {
+            return RejectTable.errorOf(reject, request, ofTarget(
+                "cancelOrderId", order.orderId(), "cancelOrigClientOrderId", order.origClientOrderId(), reject,
+                data.instrument(order.newOrder().terms().instrumentId()), account(model, order.accountId())));
+        }
+        if (command instanceof CancelOrder order)
+        {
+            return RejectTable.errorOf(reject, request, ofTarget(
+                "orderId", order.orderId(), "origClientOrderId", order.origClientOrderId(), reject,
+                data.instrument(order.instrumentId()), account(model, order.accountId())));
+        }
+        if (command instanceof QueryOrder order)
+        {
+            return RejectTable.errorOf(reject, request, ofTarget(
+                "orderId", order.orderId(), "origClientOrderId", order.clientOrderId(), reject,
+                data.instrument(order.instrumentId()), account(model, order.accountId())));
+        }
+        if (command instanceof CancelOrderList list)
+        {
+            return RejectTable.errorOf(reject, request, (OrderState.NONE == list.orderListId() ?
+                "listClientOrderId: " + list.clientListId() : "orderListId: " + list.orderListId()) +
+                " is no list of this account in " + data.instrument(list.instrumentId()).compactSymbol() +
+                " with an open order");
+        }
+        return RejectTable.errorOf(reject, request, command instanceof AmendOrder order ? ofAmendment(
+            order, reject, data.instrument(order.instrumentId()), account(model, order.accountId())) :
+            command instanceof MoveMoney movement ?
+            TransferRejectExplainer.detail(movement, outcome, data, model) : null);
+    }
+
+    /**
+     * The reject does not say which order of the list caused it, so infer that from the code and the orders' values.
+     */
+    private static ApiException ofList(
+        final NewOrderList list,
+        final Outcome outcome,
+        final RejectTable.Request request,
+        final ReferenceData data,
+        final ReadModel model)
+    {
+        final List<NewOrder> orders = list.orders();
+        final RejectCode reject = outcome.reject();
+        if (RejectCode.INVALID_COMBINATION == reject && ContingencyType.OTO != list.terms().contingencyType())
+        {
+            final Side side = orders.get(orders.size() - 1).terms().side();
+            return new ApiException(
+                400, -2010, "The relationship of the prices for the orders is not correct.",
+                "a " + side + " list takes its profit at a " + (Side.SELL == side ? "higher" : "lower") +
+                " price than it stops its loss", reject);
+        }
+        if (RejectCode.DUPLICATE_CLIENT_ORDER_ID == reject)
+        {
+            return RejectTable.errorOf(reject, request, "listClientOrderId: " + list.terms().clientListId() +
+                ", or the id of one of its orders, is taken");
+        }
+        final Instrument instrument = data.instrument(orders.get(0).terms().instrumentId());
+        final NewOrder broken = orders.stream()
+            .filter((order) -> RejectCode.STOP_WOULD_TRIGGER == reject ?
+                OrderState.isConditional(order.terms().orderType()) :
+                OrderFilters.failures(order.terms(), instrument, model).stream()
+                    .anyMatch((failure) -> reject == failure.reject()))
+            .reduce((earlier, later) -> later).orElse(orders.get(0));
+        return error(broken, outcome, request, data, model);
+    }
+
+    /**
+     * The reply carries the limit in {@code affectedOrders}, and its cluster time gives the start of the next window.
+     */
+    private static ApiException tooManyOrders(final Outcome outcome)
+    {
+        final boolean isDay = RejectCode.TOO_MANY_ORDERS_IN_A_DAY == outcome.reject();
+        final long spanSeconds = isDay ? TimeUnit.DAYS.toSeconds(1) : 10;
+        final long seconds = spanSeconds - NANOSECONDS.toSeconds(outcome.clusterTimeNs()) % spanSeconds;
+        return ApiErrors.tooManyOrders(
+            outcome.affectedOrders(), isDay ? "1 DAY" : "10 SECOND", seconds, outcome.reject());
+    }
+
+    private static AccountView account(final ReadModel model, final long accountId)
+    {
+        return null == model ? null : model.account(accountId);
+    }
+
+    private static String ofOrder(
+        final NewOrder newOrder, final Outcome outcome, final Instrument instrument, final ReadModel model)
+    {
+        final OrderRequest order = newOrder.terms();
+        final AccountView account = account(model, order.accountId());
+        return switch (outcome.reject())
+        {
+            case INSUFFICIENT_BALANCE -> balance(order, instrument, account);
+            case DUPLICATE_CLIENT_ORDER_ID -> duplicate(newOrder.requestId(), account);
+            case WOULD_TAKE_LIQUIDITY -> "price: " + price(order.price(), instrument) + " reaches the best " +
+                (Side.BUY == order.side() ? "ask" : "bid") + bestPrice(order.side(), instrument, model);
+            case STOP_WOULD_TRIGGER -> "stopPrice: " + price(order.stopPrice(), instrument) +
+                " is reached by the last price" + lastPrice(instrument, model);
+            case NO_LIQUIDITY -> 0 != newOrder.trailingDelta() ? "stopPrice: without it there must be a last price" :
+                "nobody " + (Side.BUY == order.side() ? "sells" : "buys") + " in " +
+                instrument.compactSymbol() + " what this order could trade";
+            case PRICE_OUTSIDE_BAND -> "price: " + price(order.price(), instrument) + " is more than " +
+                Decimals.toText(instrument.priceBandBps(), 2) + " % from the last price" +
+                lastPrice(instrument, model);
+            case BELOW_MIN_NOTIONAL -> "the order is worth less than minNotional " +
+                amount(instrument.minNotional(), instrument.quote());
+            case ABOVE_MAX_NOTIONAL -> "the order is worth more than maxNotional " +
+                amount(instrument.maxNotional(), instrument.quote());
+            case TOO_MANY_OPEN_ORDERS -> "maxNumOrders of " + instrument.compactSymbol() + " is " +
+                instrument.maxOpenOrders();
+            case AMOUNT_OVERFLOW -> "price × quantity: more than any amount can be, " +
+                amount(Long.MAX_VALUE, instrument.quote());
+            case INVALID_EXPIRY -> "goodTillDate: " + NANOSECONDS.toMillis(order.expireTimeNs()) +
+                " is not after the exchange's time " + NANOSECONDS.toMillis(outcome.clusterTimeNs());
+            case INVALID_COMBINATION -> "selfTradePreventionMode: DECREMENT goes with a LIMIT or LIMIT_MAKER order " +
+                "only, and not with timeInForce FOK";
+            default -> general(outcome, instrument, account);
+        };
+    }
+
+    /** Explains the rejects that do not depend on the order's values. */
+    private static String general(final Outcome outcome, final Instrument instrument, final AccountView account)
+    {
+        return switch (outcome.reject())
+        {
+            case INSTRUMENT_NOT_TRADING -> "symbol: the status of " + instrument.compactSymbol() + " is " +
+                instrument.status();
+            case ACCOUNT_NOT_ACTIVE -> null == account ? "the account is not ACTIVE" :
+                "the status of account " + account.accountId() + " is " + account.status();
+            case UNKNOWN_ACCOUNT -> "the exchange has no account for this key";
+            case STALE_REQUEST -> "it reached the exchange at " + NANOSECONDS.toMillis(outcome.clusterTimeNs()) +
+                ", after so many later orders that the exchange can no longer tell whether it is a repeat, or the " +
+                "gateway's clock is more than 60000 ms ahead of that time";
+            case BUSY -> "the exchange has no room for another order";
+            default -> null;
+        };
+    }
+
+    private static String balance(final OrderRequest order, final Instrument instrument, final AccountView account)
+    {
+        final boolean isBuy = Side.BUY == order.side();
+        final Asset asset = isBuy ? instrument.quote() : instrument.base();
+        final BigDecimal needed = isBuy ? cost(order, instrument) : OrderState.NONE == order.quantity() ? null :
+            BigDecimal.valueOf(order.quantity(), instrument.quantityScale());
+        final String needs = "the order needs " + (null == needed ? "more " : needed.toPlainString() + ' ') +
+            asset.code();
+        if (null == account)
+        {
+            return needs + (null == needed ? " than is free" : ", more than is free");
+        }
+        final long free = account.balance(asset.assetId()).available();
+        final boolean isFreeNow =
+            null != needed && needed.compareTo(BigDecimal.valueOf(free, asset.scale())) <= 0;
+        return needs + (null == needed ? " than the free " : isFreeNow ? ", which were not free; now free is " :
+            ", free is ") + amount(free, asset);
+    }
+
+    /** The funds that a buy order needs. A stop order without a limit price needs 5 % more than its notional. */
+    private static BigDecimal cost(final OrderRequest order, final Instrument instrument)
+    {
+        final BigDecimal notional = OrderFilters.notional(order, instrument);
+        return null == notional || OrderState.NONE != order.price() || OrderState.NONE != order.quoteQuantity() ?
+            notional : notional.multiply(new BigDecimal("1.05"));
+    }
+
+    private static String duplicate(final String clientOrderId, final AccountView account)
+    {
+        final OrderState other = null == account ? null : account.order(clientOrderId);
+        return "newClientOrderId: " + clientOrderId + " is taken by " +
+            (null == other ? "another order" : "order " + other.orderId()) + ", which is open or has other terms";
+    }
+
+    private static String bestPrice(final Side side, final Instrument instrument, final ReadModel model)
+    {
+        final StringBuilder text = new StringBuilder();
+        if (null != model)
+        {
+            model.book(instrument.instrumentId()).levels(
+                Side.BUY == side ? Side.SELL : Side.BUY, 1,
+                (price, quantity) -> text.append(' ').append(price(price, instrument)));
+        }
+        return text.toString();
+    }
+
+    private static String lastPrice(final Instrument instrument, final ReadModel model)
+    {
+        final List<TradeView> last = null == model ? List.of() : model.book(instrument.instrumentId()).trades(1);
+        return last.isEmpty() ? "" : ' ' + price(last.get(0).price(), instrument);
+    }
+
+    /** Explains the reject of a command that targets an existing order. */
+    private static String ofTarget(
+        final String idName,
+        final long orderId,
+        final String clientIdName,
+        final String clientOrderId,
+        final RejectCode reject,
+        final Instrument instrument,
+        final AccountView account)
+    {
+        final boolean isById = OrderState.NONE != orderId;
+        final String name = isById ? idName + ": " + orderId : clientIdName + ": " + clientOrderId;
+        if (RejectCode.UNKNOWN_ORDER == reject)
+        {
+            return name + " is no order of this account in " + instrument.compactSymbol() +
+                ", or one that ended long ago";
+        }
+        if (RejectCode.ORDER_ALREADY_CLOSED == reject)
+        {
+            final OrderState order = null == account ? null :
+                isById ? account.order(orderId) : account.order(clientOrderId);
+            return name + " has ended" +
+                (null == order ? "" : ": " + OrderState.statusName(order.status(), order.closeReason()));
+        }
+        return RejectCode.INVALID_COMBINATION == reject ?
+            name + " waits for its stop price, or others of its list are open: cancel it and place another" : null;
+    }
+
+    private static String ofAmendment(
+        final AmendOrder command, final RejectCode reject, final Instrument instrument, final AccountView account)
+    {
+        final OrderState order = null == account ? null : OrderState.NONE == command.orderId() ?
+            account.order(command.origClientOrderId()) : account.order(command.orderId());
+        final String newQuantity = "newQty: " + quantity(command.quantity(), instrument);
+        return switch (reject)
+        {
+            case AMEND_NOT_SMALLER -> newQuantity + " must be less than the order's quantity" +
+                (null == order ? "" : ' ' + quantity(order.quantity(), instrument)) + " and more than what is filled" +
+                (null == order ? "" : ' ' + quantity(order.cumQuantity(), instrument));
+            case INVALID_QUANTITY -> newQuantity + " must be more than 0";
+            case QUANTITY_NOT_ON_LOT -> newQuantity + " is not a multiple of stepSize " +
+                quantity(instrument.lotSize(), instrument);
+            case INVALID_COMBINATION -> "an order that waits for its stop price keeps its quantity";
+            case INSTRUMENT_NOT_TRADING -> "symbol: the status of " + instrument.compactSymbol() + " is " +
+                instrument.status();
+            default -> ofTarget(
+                "orderId", command.orderId(), "origClientOrderId", command.origClientOrderId(), reject, instrument,
+                account);
+        };
+    }
+
+    private static String price(final long mantissa, final Instrument instrument)
+    {
+        return Decimals.toText(mantissa, instrument.priceScale());
+    }
+
+    private static String quantity(final long mantissa, final Instrument instrument)
+    {
+        return Decimals.toText(mantissa, instrument.quantityScale());
+    }
+
+    private static String amount(final long minorUnits, final Asset asset)
+    {
+        return Decimals.toText(minorUnits, asset.scale()) + ' ' + asset.code();
+    }
+}

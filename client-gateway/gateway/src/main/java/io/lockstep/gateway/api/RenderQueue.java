@@ -1,0 +1,86 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.error.ApiErrors;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Renders large responses on a separate thread, because the cluster agent and the event loops are on the path of
+ * orders. Clients are served round-robin, and the rows of unfinished responses are bounded. Thread-safe.
+ */
+final class RenderQueue
+{
+    /** Up to this many rows, the thread hand-off would cost more than the rendering. */
+    static final int MAX_INLINE_ROWS = 32;
+    static final int MAX_CLIENT_ROWS = 100_000;
+    static final int MAX_ROWS = 300_000;
+
+    private final Map<Requester, Queue<Runnable>> renderers = new LinkedHashMap<>();
+    private final Map<Requester, Long> rowsByClient = new HashMap<>();
+    private final Executor executor;
+    private long rows;
+
+    /** Its thread ends when it is idle, so there is nothing to close. */
+    RenderQueue()
+    {
+        this(new ThreadPoolExecutor(
+            0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), new DefaultThreadFactory("render", true)));
+    }
+
+    RenderQueue(final Executor executor)
+    {
+        this.executor = executor;
+    }
+
+    /**
+     * Rejects a query beyond the bounds. A command's response is always accepted, because the command has been applied.
+     */
+    synchronized void reserve(final Requester requester, final int rowCount)
+    {
+        if (Lane.QUERY == requester.lane() &&
+            (rows >= MAX_ROWS || rowsByClient.getOrDefault(requester, 0L) >= MAX_CLIENT_ROWS))
+        {
+            throw ApiErrors.busy("too many long answers are waiting to be written");
+        }
+        rows += rowCount;
+        rowsByClient.merge(requester, (long)rowCount, Long::sum);
+    }
+
+    synchronized void release(final Requester requester, final int rowCount)
+    {
+        rows -= rowCount;
+        rowsByClient.computeIfPresent(requester, (key, known) -> known == rowCount ? null : known - rowCount);
+    }
+
+    void execute(final Requester requester, final Runnable renderer)
+    {
+        synchronized (this)
+        {
+            renderers.computeIfAbsent(requester, (key) -> new ArrayDeque<>()).add(renderer);
+        }
+        executor.execute(() -> next().run());
+    }
+
+    private synchronized Runnable next()
+    {
+        final Requester first = renderers.keySet().iterator().next();
+        final Queue<Runnable> backlog = renderers.remove(first);
+        final Runnable renderer = backlog.remove();
+        if (!backlog.isEmpty())
+        {
+            renderers.put(first, backlog);
+        }
+        return renderer;
+    }
+}

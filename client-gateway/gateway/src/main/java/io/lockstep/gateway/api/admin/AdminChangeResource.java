@@ -1,0 +1,207 @@
+package io.lockstep.gateway.api.admin;
+
+import io.lockstep.client.AccountRequest;
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.client.FeesRequest;
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
+import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.AccountStatus;
+import io.lockstep.sbe.common.InstrumentStatus;
+
+import java.util.concurrent.CompletableFuture;
+
+/** The admin routes that change accounts, instruments, fees, order rate limits and balances. */
+public final class AdminChangeResource
+{
+    private static final long MAX_ID = (1L << 53) - 1;
+    private static final int EVERYWHERE = 0;
+
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
+    public AdminChangeResource(final ClusterPort port)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("POST", "/api/v1/admin/account-updates", Permission.ADMIN, this::updateAccount);
+        router.signed("POST", "/api/v1/admin/instrument-status", Permission.ADMIN, this::setInstrumentStatus);
+        router.signed("POST", "/api/v1/admin/trading-halt", Permission.ADMIN, this::haltTrading);
+        router.signed("POST", "/api/v1/admin/fees", Permission.ADMIN, this::setFees);
+        router.signed("POST", "/api/v1/admin/order-rates", Permission.ADMIN, this::setOrderRates);
+        router.signed("POST", "/api/v1/admin/balance-adjustments", Permission.ADMIN, this::adjustBalance);
+    }
+
+    private CompletableFuture<Void> updateAccount(final HttpCall call)
+    {
+        final Params params = call.params();
+        final long accountId = params.mandatoryLong("accountId", 1, MAX_ID);
+        final int feeGroupId = params.has("feeGroupId") ?
+            (int)params.mandatoryLong("feeGroupId", 0, Integer.MAX_VALUE) : AccountRequest.UNCHANGED;
+        final AccountStatus status = AdminParams.optionalAccountStatus(params);
+        final boolean cancelOrders = params.optionalBoolean("cancelOrders");
+        if (AccountRequest.UNCHANGED == feeGroupId && null == status && !cancelOrders)
+        {
+            throw ApiErrors.invalid("accountStatus", "send accountStatus, feeGroupId or cancelOrders");
+        }
+        params.requireAllRead();
+        final AccountRequest request = new AccountRequest()
+            .accountId(accountId).feeGroupId(feeGroupId).accountStatus(status).cancelOrders(cancelOrders);
+        final PlainCommand command =
+            new PlainCommand("UpdateAccount", accountId, true, (client) -> client.updateAccount(request));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("accountId", accountId)
+                .field("cancelledOrders", outcome.affectedOrders())
+                .endObject())
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> setInstrumentStatus(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final InstrumentStatus status = AdminParams.mandatoryStatus(call.params());
+        call.params().requireAllRead();
+        final PlainCommand command = new PlainCommand(
+            "SetInstrumentStatus", OrderState.NONE, true,
+            (client) -> client.setInstrumentStatus(instrument.instrumentId(), status));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("symbol", instrument.symbol())
+                .field("instrumentStatus", status.name())
+                .field("cancelledOrders", outcome.affectedOrders())
+                .endObject())
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> haltTrading(final HttpCall call)
+    {
+        call.params().requireAllRead();
+        final PlainCommand command =
+            new PlainCommand("HaltTrading", OrderState.NONE, true, ExchangeCommands::haltTrading);
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome).endObject())
+            .thenAccept(call::reply);
+    }
+
+    /** Without a symbol, sets the group's default for all instruments. Fee group 0 means the instrument's own rates. */
+    private CompletableFuture<Void> setFees(final HttpCall call)
+    {
+        final Params params = call.params();
+        final int feeGroupId = (int)params.optionalLong("feeGroupId", 0, Integer.MAX_VALUE, 0);
+        final Instrument instrument =
+            0 == feeGroupId ? symbols.mandatoryInstrument(call) : symbols.optionalInstrument(call);
+        final int makerFeePpm = AdminParams.makerFeePpm(params);
+        final int takerFeePpm = AdminParams.takerFeePpm(params, makerFeePpm);
+        params.requireAllRead();
+        final FeesRequest fees = new FeesRequest()
+            .feeGroupId(feeGroupId)
+            .instrumentId(null == instrument ? EVERYWHERE : instrument.instrumentId())
+            .makerFeePpm(makerFeePpm)
+            .takerFeePpm(takerFeePpm);
+        final PlainCommand command =
+            new PlainCommand("SetFees", OrderState.NONE, true, (client) -> client.setFees(fees));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("feeGroupId", feeGroupId)
+                .field("symbol", null == instrument ? null : instrument.symbol())
+                .field("makerFeePpm", makerFeePpm)
+                .field("takerFeePpm", takerFeePpm)
+                .endObject())
+            .thenAccept(call::reply);
+    }
+
+    /** Without an account, sets the exchange-wide limits. For one account, an omitted limit falls back to those. */
+    private CompletableFuture<Void> setOrderRates(final HttpCall call)
+    {
+        final long accountId = call.params().optionalLong("accountId", 1, MAX_ID, ExchangeCommands.ALL_ACCOUNTS);
+        final int ordersPer10Seconds = orderLimit(call.params(), accountId, "ordersPer10Seconds");
+        final int ordersPerDay = orderLimit(call.params(), accountId, "ordersPerDay");
+        call.params().requireAllRead();
+        final PlainCommand command = new PlainCommand("SetOrderRates", accountId, true, (client) ->
+            client.setOrderRates(accountId, ordersPer10Seconds, ordersPerDay));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+            {
+                final JsonText json = AdminParams.applied(outcome);
+                if (ExchangeCommands.ALL_ACCOUNTS != accountId)
+                {
+                    json.field("accountId", accountId);
+                }
+                orderLimit(json, "ordersPer10Seconds", ordersPer10Seconds);
+                orderLimit(json, "ordersPerDay", ordersPerDay);
+                return json.endObject();
+            })
+            .thenAccept(call::reply);
+    }
+
+    private static int orderLimit(final Params params, final long accountId, final String name)
+    {
+        return (int)(ExchangeCommands.ALL_ACCOUNTS == accountId ? params.mandatoryLong(name, 0, Integer.MAX_VALUE) :
+            params.optionalLong(name, 0, Integer.MAX_VALUE, OrderRates.AS_ALL));
+    }
+
+    private static void orderLimit(final JsonText json, final String name, final int limit)
+    {
+        if (OrderRates.AS_ALL == limit)
+        {
+            json.field(name, (String)null);
+        }
+        else
+        {
+            json.field(name, limit);
+        }
+    }
+
+    private CompletableFuture<Void> adjustBalance(final HttpCall call)
+    {
+        final Params params = call.params();
+        final String transferId = params.mandatoryRequestId("transferId");
+        final long accountId = params.mandatoryLong("accountId", 1, MAX_ID);
+        final Asset asset = symbols.assetOf(call, "assetId", "asset");
+        final long amount = params.mandatorySignedDecimal("amount", asset.scale());
+        if (0 == amount)
+        {
+            throw ApiErrors.invalid("amount", "must not be 0");
+        }
+        final String note = params.mandatoryRequestId("note");
+        final long requestTimeNs = params.requestTimeNs("requestTime");
+        params.requireAllRead();
+        final MoveMoney command = new MoveMoney(
+            "AdjustBalance", accountId, OrderState.NONE, asset.assetId(), Math.abs(amount), transferId, (client) ->
+            client.adjustBalance(accountId, asset.assetId(), amount, transferId, note, requestTimeNs));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+            {
+                final JsonText json = AdminParams.applied(outcome)
+                    .field("transferId", transferId)
+                    .field("accountId", accountId)
+                    .field("asset", asset.code())
+                    .field("amount", amount, asset.scale())
+                    .field("note", note);
+                if (OrderState.NONE != outcome.available())
+                {
+                    json.field("available", outcome.available(), asset.scale())
+                        .field("held", outcome.held(), asset.scale());
+                }
+                return json.endObject();
+            })
+            .thenAccept(call::reply);
+    }
+}

@@ -1,0 +1,125 @@
+package io.lockstep.gateway.api.admin;
+
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.json.JsonText;
+import io.lockstep.sbe.common.AccountStatus;
+import io.lockstep.sbe.common.InstrumentStatus;
+
+import java.util.regex.Pattern;
+
+/** Parameter parsing and response fields that the admin routes share. Stateless. */
+final class AdminParams
+{
+    /** The maximum number of decimals of assets, prices and quantities. */
+    static final int MAX_SCALE = 18;
+
+    private static final int PPM_PER_BPS = 100;
+    private static final int MAX_FEE_PPM = 500_000;
+    private static final Pattern CODE = Pattern.compile("^[A-Z0-9_]{1,16}$");
+    private static final Pattern INTEGER = Pattern.compile("^-?[0-9]{1,18}$");
+
+    private AdminParams()
+    {
+    }
+
+    /** The code of an asset or the symbol of an instrument. */
+    static String mandatoryCode(final Params params, final String name)
+    {
+        final String code = params.mandatory(name);
+        if (!CODE.matcher(code).matches())
+        {
+            throw ApiErrors.illegal(name, CODE.pattern());
+        }
+        return code;
+    }
+
+    /** In parts per million; negative for a rebate. */
+    static int makerFeePpm(final Params params)
+    {
+        return feePpm(params, "makerFee", -MAX_FEE_PPM);
+    }
+
+    /** In parts per million. It must cover the maker's rebate. */
+    static int takerFeePpm(final Params params, final int makerFeePpm)
+    {
+        return feePpm(params, "takerFee", Math.max(0, -makerFeePpm));
+    }
+
+    /** Reads a fee that was sent in parts per million or in basis points. */
+    private static int feePpm(final Params params, final String name, final int minPpm)
+    {
+        final String ppm = params.optional(name + "Ppm");
+        final String bps = params.optional(name + "Bps");
+        if (null != ppm && null != bps)
+        {
+            throw ApiErrors.notRequired(name + "Bps", "send " + name + "Ppm or " + name + "Bps");
+        }
+        if (null == ppm && null == bps)
+        {
+            throw ApiErrors.mandatory(name + "Ppm");
+        }
+        final String sentName = name + (null != ppm ? "Ppm" : "Bps");
+        final String text = null != ppm ? ppm : bps;
+        if (!INTEGER.matcher(text).matches())
+        {
+            throw ApiErrors.illegal(sentName, INTEGER.pattern());
+        }
+        final int unitPpm = null != ppm ? 1 : PPM_PER_BPS;
+        // The minimum is rounded up to the unit that the client used.
+        final long min = -Math.floorDiv(-minPpm, unitPpm);
+        final long value = Long.parseLong(text);
+        if (value < min || value > MAX_FEE_PPM / unitPpm)
+        {
+            throw ApiErrors.invalid(
+                sentName, "must be " + min + " to " + MAX_FEE_PPM / unitPpm + ", not " + text);
+        }
+        return (int)value * unitPpm;
+    }
+
+    static InstrumentStatus optionalStatus(final Params params)
+    {
+        return params.has("instrumentStatus") ? mandatoryStatus(params) : InstrumentStatus.TRADING;
+    }
+
+    static InstrumentStatus mandatoryStatus(final Params params)
+    {
+        final String name = params.mandatory("instrumentStatus");
+        for (final InstrumentStatus status : InstrumentStatus.values())
+        {
+            if (status.name().equals(name) && status.compareTo(InstrumentStatus.NON_REPRESENTABLE) < 0)
+            {
+                return status;
+            }
+        }
+        throw ApiErrors.invalid(
+            "instrumentStatus", "must be PRE_OPEN, TRADING, HALT, CANCEL_ONLY, POST_ONLY or DELISTED");
+    }
+
+    /** Null if the parameter is absent. */
+    static AccountStatus optionalAccountStatus(final Params params)
+    {
+        final String name = params.optional("accountStatus");
+        if (null == name)
+        {
+            return null;
+        }
+        for (final AccountStatus status : AccountStatus.values())
+        {
+            if (status.name().equals(name) && status.compareTo(AccountStatus.NON_REPRESENTABLE) < 0)
+            {
+                return status;
+            }
+        }
+        throw ApiErrors.invalid("accountStatus", "must be ACTIVE, CANCEL_ONLY or SUSPENDED");
+    }
+
+    static JsonText applied(final Outcome outcome)
+    {
+        return new JsonText().beginObject()
+            .field("success", true)
+            .field("duplicate", outcome.isDuplicate())
+            .field("eventSeq", outcome.eventSeq());
+    }
+}

@@ -1,0 +1,83 @@
+package io.lockstep.gateway.api.admin;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.FeatureLevel;
+
+import java.util.concurrent.CompletableFuture;
+
+/** The admin routes for genesis, the feature level and the state hash. */
+public final class AdminResource
+{
+    private final ClusterFacade cluster;
+
+    public AdminResource(final ClusterPort port)
+    {
+        this.cluster = new ClusterFacade(port);
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("POST", "/api/v1/admin/genesis", Permission.ADMIN, this::genesis);
+        router.signed("POST", "/api/v1/admin/feature-level", Permission.ADMIN, this::setFeatureLevel);
+        router.signed("POST", "/api/v1/admin/state-hash", Permission.ADMIN, this::stateHash);
+    }
+
+    private CompletableFuture<Void> genesis(final HttpCall call)
+    {
+        final String text = call.params().mandatory("chainId");
+        call.params().requireAllRead();
+        final long chainId;
+        try
+        {
+            chainId = Long.parseUnsignedLong(text);
+        }
+        catch (final NumberFormatException ex)
+        {
+            throw ApiErrors.illegal("chainId", "^[0-9]{1,20}$");
+        }
+        if (0 == chainId)
+        {
+            throw ApiErrors.invalid("chainId", "must not be 0");
+        }
+        final PlainCommand command = new PlainCommand(
+            "Genesis", OrderState.NONE, true, (client) -> client.genesis(chainId));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+                AdminParams.applied(outcome).field("chainId", Long.toUnsignedString(chainId)).endObject())
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> setFeatureLevel(final HttpCall call)
+    {
+        final int featureLevel =
+            (int)call.params().optionalLong("featureLevel", 0, FeatureLevel.LATEST, FeatureLevel.LATEST);
+        call.params().requireAllRead();
+        final PlainCommand command = new PlainCommand(
+            "SetFeatureLevel", OrderState.NONE, false, (client) -> client.setFeatureLevel(featureLevel));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+                AdminParams.applied(outcome).field("featureLevel", featureLevel).endObject())
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> stateHash(final HttpCall call)
+    {
+        call.params().requireAllRead();
+        final PlainCommand command =
+            new PlainCommand("StateHash", OrderState.NONE, false, ExchangeCommands::requestStateHash);
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("stateHash", Long.toUnsignedString(outcome.stateHash()))
+                .field("logPosition", outcome.logPosition())
+                .endObject())
+            .thenAccept(call::reply);
+    }
+}

@@ -1,0 +1,47 @@
+package io.lockstep.gateway.api.market;
+
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.projection.Instrument;
+
+/** An instrument's trading status under Binance's names. */
+enum SymbolStatus
+{
+    /** Orders match. */
+    TRADING,
+    /** Matching is suspended; the book is kept. */
+    HALT,
+    /** The instrument is delisted. */
+    BREAK,
+    /** Orders can only be cancelled or reduced. */
+    CANCEL_ONLY;
+
+    static SymbolStatus of(final Instrument instrument)
+    {
+        return switch (instrument.status())
+        {
+            case TRADING, POST_ONLY -> TRADING;
+            case CANCEL_ONLY -> CANCEL_ONLY;
+            case DELISTED -> BREAK;
+            default -> HALT;
+        };
+    }
+
+    /** Null if the parameter is absent. */
+    static SymbolStatus optional(final Params params)
+    {
+        final String name = params.optional("symbolStatus");
+        if (null == name)
+        {
+            return null;
+        }
+        for (final SymbolStatus status : values())
+        {
+            if (status.name().equals(name))
+            {
+                return status;
+            }
+        }
+        throw ApiErrors.invalid("symbolStatus", "must be TRADING, HALT, BREAK or CANCEL_ONLY");
+    }
+}

@@ -1,0 +1,115 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.HistoryPage;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.OrderAmendment;
+import io.lockstep.gateway.model.OrderAmendments;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The route that lists an order's quantity amendments. */
+public final class AmendmentResource
+{
+    private static final long MAX_ID = (1L << 53) - 1;
+    private static final int DEFAULT_AMENDMENTS = 500;
+    private static final int MAX_AMENDMENTS = 1_000;
+
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+
+    public AmendmentResource(final ClusterPort port)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("GET", "/api/v3/order/amendments", Permission.READ, this::amendments);
+    }
+
+    private CompletableFuture<Void> amendments(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final long orderId = call.params().mandatoryLong("orderId", 1, MAX_ID);
+        final long fromExecutionId = call.params().optionalId("fromExecutionId", 0);
+        final int limit = (int)call.params().optionalLong("limit", 1, MAX_AMENDMENTS, DEFAULT_AMENDMENTS);
+        call.params().requireAllRead();
+        return cluster.withModel(call, (model) ->
+        {
+            requireKept(call.accountIn(model), instrument, orderId);
+            final OrderAmendments amendments = model.amendments();
+            final long lastMissing = amendments.lastMissing(orderId);
+            if (0 != lastMissing && fromExecutionId <= lastMissing)
+            {
+                throw ApiErrors.tooFarBack(
+                    "fromExecutionId: amendments of order " + orderId + " up to executionId " + lastMissing +
+                    " are no longer kept here; send fromExecutionId=" + (lastMissing + 1) + " or more");
+            }
+            call.replyList(List.copyOf(amendments.of(orderId, fromExecutionId, limit)), (json, amendment) ->
+                write(call, json, amendment, orderId, instrument));
+        });
+    }
+
+    /** Fails for an evicted order, because an empty list would claim that it was never amended. */
+    private static void requireKept(final AccountView account, final Instrument instrument, final long orderId)
+    {
+        final OrderState order = account.order(orderId);
+        if (null == order)
+        {
+            final HistoryPage<OrderState> from = account.orders(new HistoryQuery(
+                instrument.instrumentId(), HistoryQuery.ANY_ORDER, orderId, 0, Long.MAX_VALUE, false, true, 1));
+            if (!from.isWhole())
+            {
+                throw ApiErrors.tooFarBack(
+                    "orderId: " + orderId + " is not kept here; amendments are kept of open orders, and of " +
+                    "ended ones after order " + from.lastDroppedId());
+            }
+        }
+        if (null == order || order.instrumentId() != instrument.instrumentId())
+        {
+            throw unknownOrder(instrument, orderId);
+        }
+    }
+
+    private static ApiException unknownOrder(final Instrument instrument, final long orderId)
+    {
+        return RejectTable.errorOf(
+            RejectCode.UNKNOWN_ORDER, RejectTable.Request.QUERY,
+            "orderId: " + orderId + " is no order of this account in " + instrument.compactSymbol());
+    }
+
+    private static void write(
+        final HttpCall call,
+        final JsonText json,
+        final OrderAmendment amendment,
+        final long orderId,
+        final Instrument instrument)
+    {
+        json.beginObject()
+            .field("symbol", instrument.compactSymbol())
+            .field("orderId", orderId)
+            .field("executionId", amendment.eventSeq())
+            .field("origClientOrderId", amendment.oldClientOrderId())
+            .field("newClientOrderId", amendment.clientOrderId())
+            .field("origQty", amendment.oldQuantity(), instrument.quantityScale())
+            .field("newQty", amendment.quantity(), instrument.quantityScale())
+            .field("time", call.time(amendment.timeNs()))
+            .endObject();
+    }
+}

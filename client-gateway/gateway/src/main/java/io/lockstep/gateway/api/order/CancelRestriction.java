@@ -1,0 +1,66 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.OrderStatus;
+
+/** The status that an open order must have to be cancelled. */
+public enum CancelRestriction
+{
+    NONE(null),
+    ONLY_NEW("NEW"),
+    ONLY_PARTIALLY_FILLED("PARTIALLY_FILLED");
+
+    private static final String PARAMETER = "cancelRestrictions";
+
+    private final String status;
+
+    CancelRestriction(final String status)
+    {
+        this.status = status;
+    }
+
+    static CancelRestriction of(final Params params)
+    {
+        final String given = params.optional(PARAMETER);
+        if (null == given)
+        {
+            return NONE;
+        }
+        for (final CancelRestriction restriction : values())
+        {
+            if (NONE != restriction && restriction.name().equals(given))
+            {
+                return restriction;
+            }
+        }
+        throw ApiErrors.invalid(PARAMETER, "must be ONLY_NEW or ONLY_PARTIALLY_FILLED");
+    }
+
+    /** Rejects an open order with another status. A closed order passes, and the exchange rejects its cancel. */
+    void requireMet(final OrderState order)
+    {
+        if (NONE != this && isOpen(order.status()) && !status.equals(OrderJson.status(order)))
+        {
+            throw violated(order);
+        }
+    }
+
+    private ApiException violated(final OrderState order)
+    {
+        return ApiErrors.badRequest(
+            -2011, "Order was not canceled due to cancel restrictions.",
+            PARAMETER + ": " + this + ", but order " + order.orderId() + " is " + OrderJson.status(order));
+    }
+
+    private static boolean isOpen(final OrderStatus status)
+    {
+        return switch (status)
+        {
+            case FILLED, CANCELED, EXPIRED -> false;
+            default -> true;
+        };
+    }
+}

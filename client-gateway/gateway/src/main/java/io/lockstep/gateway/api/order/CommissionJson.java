@@ -1,0 +1,59 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.model.FeeRates;
+import io.lockstep.projection.Instrument;
+
+/** Writes an account's fee rates in Binance's format. The exchange has no other fees and no discounts. */
+public final class CommissionJson
+{
+    private static final int PPM_SCALE = 6;
+    private static final FeeRates NONE = new FeeRates(0, 0);
+
+    private CommissionJson()
+    {
+    }
+
+    /** The response of {@code account/commission}. */
+    public static JsonText ofMarket(final Instrument instrument, final FeeRates rates)
+    {
+        final JsonText json = new JsonText().beginObject().field("symbol", instrument.compactSymbol());
+        rates(json, "standardCommission", rates, true);
+        rates(json, "specialCommission", NONE, true);
+        rates(json, "taxCommission", NONE, true);
+        return discount(json).endObject();
+    }
+
+    /** The response of {@code order/test} with {@code computeCommissionRates}. */
+    static JsonText ofOrder(final FeeRates rates)
+    {
+        final JsonText json = new JsonText().beginObject();
+        rates(json, "standardCommissionForOrder", rates, false);
+        rates(json, "specialCommissionForOrder", NONE, false);
+        rates(json, "taxCommissionForOrder", NONE, false);
+        return discount(json).endObject();
+    }
+
+    /** Writes a maker and a taker rate. Binance's extra buyer and seller rates are always 0. */
+    public static void rates(final JsonText json, final String name, final FeeRates rates, final boolean hasSides)
+    {
+        json.name(name).beginObject()
+            .field("maker", rates.makerPpm(), PPM_SCALE)
+            .field("taker", rates.takerPpm(), PPM_SCALE);
+        if (hasSides)
+        {
+            json.field("buyer", 0, PPM_SCALE).field("seller", 0, PPM_SCALE);
+        }
+        json.endObject();
+    }
+
+    private static JsonText discount(final JsonText json)
+    {
+        return json.name("discount").beginObject()
+            .field("enabledForAccount", false)
+            .field("enabledForSymbol", false)
+            .field("discountAsset", (String)null)
+            .field("discount", 0, PPM_SCALE)
+            .endObject();
+    }
+}

@@ -1,0 +1,288 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HistoryPager;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.api.TimeRange;
+import io.lockstep.gateway.cluster.ClusterCommand.CancelOrderList;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/** The Binance routes that place, cancel and query order lists. */
+public final class OrderListResource
+{
+    private static final int DEFAULT_LISTS = 500;
+    private static final int MAX_LISTS = 1_000;
+    private static final long NO_ID = -1;
+
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+    private final OrderListParams listParams;
+    private final HistoryPager history;
+
+    public OrderListResource(final ClusterPort port, final OrderListParams listParams, final HistoryPager history)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
+        this.history = history;
+        this.listParams = listParams;
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("POST", "/api/v3/orderList/oco", Permission.TRADE, (call) -> place(call, listParams::oco));
+        router.signed("POST", "/api/v3/orderList/oto", Permission.TRADE, (call) -> place(call, listParams::oto));
+        router.signed("POST", "/api/v3/orderList/otoco", Permission.TRADE, (call) -> place(call, listParams::otoco));
+        router.signed("POST", "/api/v3/order/oco", Permission.TRADE, (call) -> place(call, listParams::legacyOco));
+        router.signed("DELETE", "/api/v3/orderList", Permission.TRADE, this::cancel);
+        router.signed("GET", "/api/v3/orderList", Permission.READ, this::query);
+        router.signed("GET", "/api/v3/allOrderList", Permission.READ, this::all);
+        router.signed("GET", "/api/v3/openOrderList", Permission.READ, this::open);
+    }
+
+    private CompletableFuture<Void> place(
+        final HttpCall call, final BiFunction<HttpCall, Instrument, NewOrderList> reader)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final NewOrderList command = reader.apply(call, instrument);
+        final OrderJson.Detail given = OrderParams.detail(call.params(), null);
+        call.params().requireAllRead();
+        return cluster.execute(call, command)
+            .thenCompose((outcome) -> cluster.readOrElse(
+                call,
+                (model) ->
+                {
+                    final OrderListView list = model.orderLists().find(call.accountId(), listIdOf(outcome.order()));
+                    return null == list ? placed(call, command, outcome, instrument) :
+                        placed(call, list, call.accountIn(model), outcome, instrument, given);
+                },
+                () -> placed(call, command, outcome, instrument)))
+            .thenAccept(call::reply);
+    }
+
+    /** A list has the id of its first order. */
+    private static long listIdOf(final OrderState first)
+    {
+        return OrderState.NO_LIST == first.orderListId() ? first.orderId() : first.orderListId();
+    }
+
+    private JsonText placed(
+        final HttpCall call,
+        final OrderListView list,
+        final AccountView account,
+        final Outcome outcome,
+        final Instrument instrument,
+        final OrderJson.Detail detail)
+    {
+        final JsonText json = new JsonText();
+        OrderListJson.begin(call, json, list, instrument, outcome.clusterTimeNs());
+        OrderJson.duplicate(json, outcome).beginArray("orderReports");
+        for (final OrderState order : list.orders())
+        {
+            final Outcome ofOrder = Outcome.ofOrder(
+                order, List.of(), outcome.eventSeq(), outcome.clusterTimeNs(), outcome.isDuplicate());
+            OrderJson.placed(
+                call, json, ofOrder, OrderJson.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
+                instrument, detail, symbols.referenceData());
+        }
+        return json.endArray().endObject();
+    }
+
+    /** The fallback without the model: the orders come from the command, and their ids follow the first order's. */
+    private static JsonText placed(
+        final HttpCall call, final NewOrderList command, final Outcome outcome, final Instrument instrument)
+    {
+        final JsonText json = new JsonText();
+        if (outcome.isDuplicate())
+        {
+            // The ids that the gateway generated for this copy may differ from those of the placed list.
+            throw ApiErrors.outcomeUnknown();
+        }
+        long orderId = outcome.order().orderId();
+        OrderListJson.begin(
+            call, json, orderId, command.terms().contingencyType(), false, "EXECUTING",
+            command.terms().clientListId().toString(), instrument, outcome.clusterTimeNs());
+        json.beginArray("orders");
+        for (final NewOrder order : command.orders())
+        {
+            OrderListJson.order(json, orderId++, order.requestId(), instrument);
+        }
+        return json.endArray().endObject();
+    }
+
+    private CompletableFuture<Void> cancel(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final OrderName name = OrderParams.orderName(call.params(), "orderListId", "listClientOrderId");
+        final String cancelId = call.params().optionalRequestId("newClientOrderId");
+        call.params().requireAllRead();
+        if (!name.hasBoth())
+        {
+            return cancel(call, instrument, name.orderId(), name.clientOrderId(), cancelId);
+        }
+        return cluster.withModel(call, (model) -> requireSameList(call, model, name))
+            .thenCompose((ignored) -> cancel(call, instrument, name.orderId(), null, cancelId));
+    }
+
+    private static void requireSameList(final HttpCall call, final ReadModel model, final OrderName name)
+    {
+        final OrderListView list = model.orderLists().find(call.accountId(), name.orderId());
+        if (null != list && !list.clientListId().equals(name.clientOrderId()))
+        {
+            throw RejectTable.errorOf(
+                RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
+                "the ids name two lists: the client's id of list " + name.orderId() + " is " +
+                list.clientListId() + ", not " + name.clientOrderId());
+        }
+    }
+
+    private CompletableFuture<Void> cancel(
+        final HttpCall call,
+        final Instrument instrument,
+        final long orderListId,
+        final String clientListId,
+        final String cancelId)
+    {
+        final CancelOrderList command =
+            new CancelOrderList(call.accountId(), instrument.instrumentId(), orderListId, clientListId);
+        return cluster.execute(call, command)
+            .thenCompose((outcome) ->
+            {
+                if (outcome.isRedundant())
+                {
+                    throw RejectTable.errorOf(
+                        RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
+                        "list " + (null == clientListId ? orderListId : clientListId) + " was cancelled before");
+                }
+                return cluster.readOrElse(
+                    call,
+                    (model) -> cancelled(call, model, outcome, instrument, cancelId),
+                    ClusterFacade::outcomeUnknown);
+            })
+            .thenAccept(call::reply);
+    }
+
+    private static JsonText cancelled(
+        final HttpCall call,
+        final ReadModel model,
+        final Outcome outcome,
+        final Instrument instrument,
+        final String cancelId)
+    {
+        final OrderState first = call.accountIn(model).order(outcome.order().orderId());
+        final OrderListView list = null == first ? null :
+            model.orderLists().find(call.accountId(), first.orderListId());
+        if (null == list)
+        {
+            throw ApiErrors.outcomeUnknown();
+        }
+        final JsonText json = new JsonText();
+        OrderListJson.cancelled(call, json, list, list.orders(), outcome, instrument, cancelId);
+        return json;
+    }
+
+    private CompletableFuture<Void> query(final HttpCall call)
+    {
+        final OrderName name = OrderParams.orderName(call.params(), "orderListId", "origClientOrderId");
+        call.params().requireAllRead();
+        return cluster.withModel(call, (model) ->
+        {
+            final ReferenceData data = model.referenceData();
+            final Consumer<OrderListView> reader = (list) ->
+            {
+                if (name.hasBoth() && !list.clientListId().equals(name.clientOrderId()))
+                {
+                    throw HistoryPager.unknownList(name, "");
+                }
+                final JsonText json = new JsonText();
+                write(call, json, list, data);
+                call.reply(json);
+            };
+            final OrderListView known = OrderState.NONE == name.orderId() ?
+                model.orderLists().find(call.accountId(), name.clientOrderId()) :
+                model.orderLists().find(call.accountId(), name.orderId());
+            if (null == known)
+            {
+                history.orderList(call, model, name, reader);
+            }
+            else
+            {
+                reader.accept(known);
+            }
+        });
+    }
+
+    private static void write(
+        final HttpCall call, final JsonText json, final OrderListView list, final ReferenceData data)
+    {
+        OrderListJson.begin(call, json, list, data.instrument(list.instrumentId()), list.updateTimeNs());
+        json.endObject();
+    }
+
+    private CompletableFuture<Void> open(final HttpCall call)
+    {
+        call.params().requireAllRead();
+        return cluster.withModel(call, (model) ->
+        {
+            final ReferenceData data = model.referenceData();
+            final List<OrderListView> open = model.orderLists().lists(call.accountId(), (list) -> !list.isDone());
+            if (open.size() > OpenOrdersResource.MAX_ROWS)
+            {
+                throw OpenOrdersResource.tooMany(open.size(), "order lists", "page through allOrderList");
+            }
+            call.reserve(open.size());
+            call.replyList(
+                open.stream().map((list) -> list.copy(OrderView::snapshotOf)).toList(),
+                (json, list) -> write(call, json, list, data));
+        });
+    }
+
+    /** Pages from {@code fromId} by id, or within a time range by placement time. With neither, returns the newest. */
+    private CompletableFuture<Void> all(final HttpCall call)
+    {
+        final long fromId = call.params().optionalId("fromId", NO_ID);
+        final TimeRange times = TimeRange.of(call.params());
+        final int limit = (int)call.params().optionalLong("limit", 1, MAX_LISTS, DEFAULT_LISTS);
+        call.params().requireAllRead();
+        if (NO_ID != fromId && times.isLimited())
+        {
+            throw ApiErrors.notRequired("fromId", "not with startTime or endTime");
+        }
+        final HistoryQuery query = new HistoryQuery(
+            HistoryQuery.EVERYWHERE, HistoryQuery.ANY_ORDER, fromId, times.startNs(), times.endNs(), false,
+            NO_ID != fromId || times.hasStart(), limit);
+        return cluster.withModel(call, (model) ->
+        {
+            final ReferenceData data = model.referenceData();
+            history.orderLists(call, model, query, (lists) ->
+            {
+                final JsonText json = new JsonText().beginArray();
+                lists.forEach((list) -> write(call, json, list, data));
+                call.reply(json.endArray());
+            }, "fromId", "startTime");
+        });
+    }
+}

@@ -1,0 +1,347 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HistoryPager;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.OrderFilters;
+import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.api.TimeRange;
+import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
+import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+/** The Binance routes that place, test, cancel and query single orders. */
+public final class OrderResource
+{
+    private static final int DEFAULT_ORDERS = 500;
+    private static final int MAX_ORDERS = 1_000;
+    private static final long NO_ID = -1;
+
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+    private final OrderParams orderParams;
+    private final HistoryPager history;
+    private final OrderPreconditions preconditions;
+    private final FillLookup fillLookup;
+
+    public OrderResource(final ClusterPort port, final OrderParams orderParams, final HistoryPager history)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
+        this.history = history;
+        this.orderParams = orderParams;
+        this.preconditions = new OrderPreconditions(cluster);
+        this.fillLookup = new FillLookup(cluster);
+    }
+
+    /**
+     * A parsed cancel request.
+     *
+     * @param cancelId the client's id for the cancel itself; may be null.
+     */
+    record Cancellation(
+        Instrument instrument, OrderName name, String cancelId, CancelRestriction restriction)
+    {
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("POST", "/api/v3/order", Permission.TRADE, this::place);
+        router.signed("POST", "/api/v3/order/test", Permission.TRADE, this::check);
+        router.signed("DELETE", "/api/v3/order", Permission.TRADE, this::cancel);
+        router.signed("GET", "/api/v3/order", Permission.READ, this::query);
+        router.signed("GET", "/api/v3/allOrders", Permission.READ, this::allOrders);
+    }
+
+    CompletableFuture<Void> place(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final NewOrder order = orderParams.newOrder(call, instrument);
+        final OrderJson.Detail detail = OrderParams.detail(call.params(), order.terms().orderType());
+        call.params().requireAllRead();
+        return place(call, instrument, order, detail);
+    }
+
+    CompletableFuture<Void> place(
+        final HttpCall call, final Instrument instrument, final NewOrder order, final OrderJson.Detail detail)
+    {
+        return cluster.submit(call, order)
+            .thenCompose((outcome) -> isIdTaken(outcome) && !order.mayReuseId() ?
+                placeAgain(call, order, outcome) : cluster.requireApplied(call, order, outcome))
+            .thenCompose((outcome) -> fillLookup.withFills(call, detail, outcome))
+            .thenAccept((placed) -> call.render(OrderJson.rows(detail, placed.fills()), () ->
+                call.reply(OrderJson.placed(
+                    call, placed.outcome(), placed.fills(), instrument, detail, symbols.referenceData()))));
+    }
+
+    private static boolean isIdTaken(final Outcome outcome)
+    {
+        return outcome.isRedundant() || RejectCode.DUPLICATE_CLIENT_ORDER_ID == outcome.reject();
+    }
+
+    /**
+     * A client may reuse the id of an order that it has cancelled. A request signed before that cancel is a late retry
+     * of the first order, and is answered with the cancelled order.
+     */
+    private CompletableFuture<Outcome> placeAgain(final HttpCall call, final NewOrder order, final Outcome first)
+    {
+        final NewOrder again = new NewOrder(order.terms(), order.trailingDelta(), true);
+        return cluster.readOrElse(call, (model) -> isSignedAfterCancel(call, model, order), () -> false)
+            .thenCompose((isNew) ->
+            {
+                if (isNew)
+                {
+                    return cluster.submit(call, again).thenCompose((outcome) ->
+                        cluster.requireApplied(call, again, isIdStillTaken(outcome) ? first : outcome));
+                }
+                return preconditions.recordReject(call, again).thenCompose((isRejected) ->
+                    isRejected ? cluster.requireApplied(call, order, first) : cluster.execute(call, again));
+            });
+    }
+
+    private boolean isSignedAfterCancel(final HttpCall call, final ReadModel model, final NewOrder order)
+    {
+        final OrderState old = call.accountIn(model).order(order.requestId());
+        return null != old && isCancelledByOwner(old) &&
+            NANOSECONDS.toMillis(call.signedAtNs()) >=
+            NANOSECONDS.toMillis(cluster.cancelSignedAtNs(call.accountId(), old.updateTimeNs()));
+    }
+
+    /** An earlier copy of the request may have found the order still open. Its verdict stands. */
+    private static boolean isIdStillTaken(final Outcome again)
+    {
+        return RejectCode.DUPLICATE_CLIENT_ORDER_ID == again.reject();
+    }
+
+    private static boolean isCancelledByOwner(final OrderState order)
+    {
+        return switch (order.closeReason())
+        {
+            case USER_REQUEST, MASS_CANCEL, REPLACED -> true;
+            default -> false;
+        };
+    }
+
+    /** Checks an order against the instrument's filters, without asking the cluster. */
+    private CompletableFuture<Void> check(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final OrderRequest order = orderParams.newOrder(call, instrument).terms();
+        OrderParams.detail(call.params(), order.orderType());
+        final boolean hasRates = call.params().optionalBoolean("computeCommissionRates");
+        call.params().requireAllRead();
+        return cluster.read(call, (model) ->
+        {
+            final List<OrderFilters.Failure> failures = OrderFilters.failures(order, instrument, model);
+            if (!failures.isEmpty())
+            {
+                throw failures.get(0).error();
+            }
+            return hasRates ? CommissionJson.ofOrder(model.fees(
+                call.accountIn(model), model.referenceData().instrument(instrument.instrumentId()))) :
+                new JsonText().beginObject().endObject();
+        }).thenAccept(call::reply);
+    }
+
+    CompletableFuture<Void> cancel(final HttpCall call)
+    {
+        final Cancellation wanted = new Cancellation(
+            symbols.mandatoryInstrument(call),
+            OrderParams.orderName(call.params(), "orderId", "origClientOrderId"),
+            call.params().optionalRequestId("newClientOrderId"),
+            CancelRestriction.of(call.params()));
+        call.params().requireAllRead();
+        return cancel(call, wanted);
+    }
+
+    CompletableFuture<Void> cancel(final HttpCall call, final Cancellation wanted)
+    {
+        final OrderName name = wanted.name();
+        final Instrument instrument = wanted.instrument();
+        final CancelOrder command =
+            new CancelOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
+        return preconditions.require(call, command, instrument.instrumentId(), name, wanted.restriction())
+            .thenCompose((ignored) -> cluster.execute(call, command))
+            .thenApply(OrderResource::requireNotCancelledBefore)
+            .thenCompose((outcome) -> withTerms(call, outcome.order())
+                .thenCompose((order) -> cancelled(call, wanted, outcome, order)))
+            .thenAccept(call::reply);
+    }
+
+    private static Outcome requireNotCancelledBefore(final Outcome outcome)
+    {
+        if (outcome.isRedundant())
+        {
+            throw RejectTable.errorOf(
+                RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
+                "order " + outcome.order().orderId() + " was cancelled before");
+        }
+        return outcome;
+    }
+
+    /** Cancelling an order of a list cancels the whole list, so the response then describes the list. */
+    private CompletableFuture<JsonText> cancelled(
+        final HttpCall call, final Cancellation wanted, final Outcome outcome, final OrderState order)
+    {
+        final JsonText json = new JsonText();
+        if (OrderState.NO_LIST == order.orderListId())
+        {
+            OrderJson.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
+            return completedFuture(json);
+        }
+        return cluster.readOrElse(
+            call,
+            (model) ->
+            {
+                final OrderListView list = model.orderLists().find(call.accountId(), order.orderListId());
+                if (null == list)
+                {
+                    throw ApiErrors.outcomeUnknown();
+                }
+                OrderListJson.cancelled(
+                    call, json, list, list.orders(), outcome, wanted.instrument(), wanted.cancelId());
+                return json;
+            },
+            ClusterFacade::outcomeUnknown);
+    }
+
+    /** The report of an order cancelled right after its placement may lack terms, which the model supplies. */
+    private CompletableFuture<OrderState> withTerms(final HttpCall call, final OrderState order)
+    {
+        if (null != order.selfTradePrevention())
+        {
+            return completedFuture(order);
+        }
+        return cluster.readOrElse(
+            call,
+            (model) ->
+            {
+                final OrderState known = call.accountIn(model).order(order.orderId());
+                return null == known ? order : OrderView.snapshotOf(known);
+            },
+            () -> order);
+    }
+
+    private CompletableFuture<Void> query(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final OrderName name = OrderParams.orderName(call.params(), "orderId", "origClientOrderId");
+        call.params().requireAllRead();
+        return cluster.read(call, (model) -> lookUp(call, model, name, instrument))
+            .thenCompose((lookup) -> null == lookup.json() ?
+                queryCluster(call, name, instrument, lookup.chainId()) :
+                completedFuture(lookup.json()).thenAccept(call::reply));
+    }
+
+    /** The response from the model, or null if the model lacks the order, and the exchange's id for the store. */
+    private record Lookup(JsonText json, long chainId)
+    {
+    }
+
+    private static Lookup lookUp(
+        final HttpCall call, final ReadModel model, final OrderName name, final Instrument instrument)
+    {
+        final OrderState order = name.find(call.accountIn(model));
+        final boolean isFound = null != order && order.instrumentId() == instrument.instrumentId();
+        return new Lookup(isFound ? queried(call, name, order, instrument) : null, model.chainId());
+    }
+
+    /** Falls back to the cluster, which remembers more closed orders than the model keeps. */
+    private CompletableFuture<Void> queryCluster(
+        final HttpCall call, final OrderName name, final Instrument instrument, final long chainId)
+    {
+        final QueryOrder command =
+            new QueryOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
+        return cluster.submit(call, command).thenCompose((outcome) ->
+        {
+            if (RejectCode.UNKNOWN_ORDER == outcome.reject())
+            {
+                return queryStore(call, name, instrument);
+            }
+            if (ClusterFacade.isRejected(outcome))
+            {
+                return cluster.explain(call, command, outcome, RejectTable.Request.QUERY).thenAccept(call::fail);
+            }
+            history.withStoredTerms(
+                call, chainId, outcome.order(), (closed) -> call.reply(queried(call, name, closed, instrument)));
+            return completedFuture(null);
+        });
+    }
+
+    /** Falls back to the CQL store, which keeps all orders. */
+    private CompletableFuture<Void> queryStore(final HttpCall call, final OrderName name, final Instrument instrument)
+    {
+        if (OrderState.NONE == name.orderId())
+        {
+            return cluster.withModel(call, (model) -> history.order(
+                call, model, instrument, name.clientOrderId(),
+                (order) -> call.reply(queried(call, name, order, instrument))));
+        }
+        final HistoryQuery query = new HistoryQuery(
+            instrument.instrumentId(), HistoryQuery.ANY_ORDER, name.orderId(), 0, Long.MAX_VALUE, false, true, 1);
+        return cluster.withModel(call, (model) -> history.orders(call, model, call.accountIn(model), query, (orders) ->
+        {
+            if (orders.isEmpty() || orders.get(0).orderId() != name.orderId())
+            {
+                throw RejectTable.errorOf(
+                    RejectCode.UNKNOWN_ORDER, RejectTable.Request.QUERY,
+                    "orderId: " + name.orderId() + " is no order of this account in " + instrument.compactSymbol());
+            }
+            call.reply(queried(call, name, orders.get(0), instrument));
+        }));
+    }
+
+    /**
+     * Pages from {@code orderId} by id, or within a time range by update time, so that no change is missed. With
+     * neither, returns the newest.
+     */
+    private CompletableFuture<Void> allOrders(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final long fromOrderId = call.params().optionalId("orderId", NO_ID);
+        final TimeRange times = TimeRange.of(call.params());
+        final int limit = (int)call.params().optionalLong("limit", 1, MAX_ORDERS, DEFAULT_ORDERS);
+        call.params().requireAllRead();
+        final boolean isById = NO_ID != fromOrderId || !times.isLimited();
+        final HistoryQuery query = new HistoryQuery(
+            instrument.instrumentId(), HistoryQuery.ANY_ORDER, fromOrderId, times.startNs(), times.endNs(), !isById,
+            NO_ID != fromOrderId || times.hasStart(), limit);
+        return cluster.withModel(call, (model) -> history.orders(call, model, call.accountIn(model), query, (orders) ->
+        {
+            final JsonText json = new JsonText().beginArray();
+            orders.forEach((order) -> OrderJson.queried(call, json, order, instrument));
+            call.reply(json.endArray());
+        }, "orderId", "startTime"));
+    }
+
+    private static JsonText queried(
+        final HttpCall call, final OrderName name, final OrderState order, final Instrument instrument)
+    {
+        name.requireNames(order, RejectTable.Request.QUERY);
+        final JsonText json = new JsonText();
+        OrderJson.queried(call, json, order, instrument);
+        return json;
+    }
+}

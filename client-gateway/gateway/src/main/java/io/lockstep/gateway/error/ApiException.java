@@ -1,0 +1,85 @@
+package io.lockstep.gateway.error;
+
+import io.lockstep.sbe.common.RejectCode;
+
+/**
+ * An error response in Binance's format: HTTP status, error code and the exact message that clients match on. The
+ * detail adds specifics that the fixed message cannot carry. It has no stack trace, because it is a response and not a
+ * bug.
+ */
+public final class ApiException extends RuntimeException
+{
+    private static final long serialVersionUID = 1L;
+    private static final int KEPT_CHARS = 300;
+
+    private final int httpStatus;
+    private final int code;
+    private final String detail;
+    private final RejectCode reject;
+    private long retryAfterSeconds;
+
+    /**
+     * @param code Binance's error code, negative.
+     * @param message Binance's message, verbatim.
+     * @param detail the field and the rule that it broke; may be null.
+     * @param reject the cluster's reject code, or null if the cluster was not asked.
+     */
+    public ApiException(
+        final int httpStatus, final int code, final String message, final String detail, final RejectCode reject)
+    {
+        super(message, null, false, false);
+        this.httpStatus = httpStatus;
+        this.code = code;
+        this.detail = abbreviate(detail);
+        this.reject = reject;
+    }
+
+    public int httpStatus()
+    {
+        return httpStatus;
+    }
+
+    /** Binance's error code, which is negative. */
+    public int code()
+    {
+        return code;
+    }
+
+    /** The field and the rule that it broke, or null. */
+    public String detail()
+    {
+        return detail;
+    }
+
+    /** The cluster's reject code, or null if the cluster was not asked. */
+    public RejectCode reject()
+    {
+        return reject;
+    }
+
+    /** The value of the {@code Retry-After} header, or 0 if unknown. */
+    public long retryAfterSeconds()
+    {
+        return retryAfterSeconds;
+    }
+
+    ApiException retryAfter(final long seconds)
+    {
+        retryAfterSeconds = seconds;
+        return this;
+    }
+
+    /**
+     * Shortens a text that may echo client input by cutting out its middle: the ends name the field and the rule.
+     * Accepts null.
+     */
+    public static String abbreviate(final String text)
+    {
+        if (null == text || text.length() <= 3 * KEPT_CHARS)
+        {
+            return text;
+        }
+        return text.substring(0, text.offsetByCodePoints(0, KEPT_CHARS)) + "..." +
+            text.substring(text.offsetByCodePoints(text.length(), -KEPT_CHARS));
+    }
+}

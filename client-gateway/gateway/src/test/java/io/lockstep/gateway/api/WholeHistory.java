@@ -1,0 +1,101 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.AggregateTrade;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.OlderHistory;
+import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.OrderState;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** A store with the history of a model that drops nothing. */
+public final class WholeHistory implements OlderHistory
+{
+    private static final int EVERYTHING = 100_000;
+
+    private final ReadModel all;
+    private final List<MoneyMovement> movements;
+
+    public WholeHistory(final ReadModel all, final MoneyMovement... movements)
+    {
+        this.all = all;
+        this.movements = List.of(movements);
+    }
+
+    @Override
+    public boolean isThere()
+    {
+        return true;
+    }
+
+    @Override
+    public List<AccountTrade> trades(final long accountId, final HistoryQuery query, final Dropped dropped)
+    {
+        return all.account(accountId).trades(query).entries();
+    }
+
+    @Override
+    public List<OrderState> orders(final long accountId, final HistoryQuery query, final Dropped dropped)
+    {
+        return all.account(accountId).orders(query).entries();
+    }
+
+    @Override
+    public List<TradeView> marketTrades(final HistoryQuery query, final long chainId, final long lastTradeId)
+    {
+        return all.book(query.instrumentId()).trades(query).entries();
+    }
+
+    @Override
+    public List<AggregateTrade> aggregateTrades(final HistoryQuery query, final long chainId, final long lastTradeId)
+    {
+        return all.book(query.instrumentId()).aggregateTrades().page(query).entries();
+    }
+
+    /** The model keeps no more of these than any: a test gives what it asks for. */
+    @Override
+    public List<MoneyMovement> movements(
+        final long accountId,
+        final boolean isDeposit,
+        final HistoryQuery query,
+        final Predicate<MoneyMovement> filter,
+        final Dropped dropped)
+    {
+        return movements.stream().filter((movement) -> movement.isDeposit() == isDeposit &&
+            movement.eventSeq() <= dropped.eventSeq()).filter(filter).limit(query.limit()).toList();
+    }
+
+    @Override
+    public OrderState order(
+        final long accountId, final int instrumentId, final String clientOrderId, final Dropped dropped)
+    {
+        return all.account(accountId).orders(HistoryQuery.newest(instrumentId, EVERYTHING)).entries().stream()
+            .filter((order) -> clientOrderId.equals(order.clientOrderId())).reduce((older, newer) -> newer)
+            .orElse(null);
+    }
+
+    @Override
+    public OrderState closedOrder(final long orderId, final long chainId)
+    {
+        return all.account(HttpFixture.ALICE).order(orderId);
+    }
+
+    @Override
+    public List<OrderListView> orderLists(final long accountId, final HistoryQuery query, final Dropped dropped)
+    {
+        return all.orderLists().page(accountId, query).entries();
+    }
+
+    @Override
+    public OrderListView orderList(
+        final long accountId, final long orderListId, final String clientListId, final Dropped dropped)
+    {
+        return OrderState.NONE == orderListId ?
+            all.orderLists().find(accountId, clientListId) : all.orderLists().find(accountId, orderListId);
+    }
+}

@@ -1,0 +1,60 @@
+package io.lockstep.gateway.api.admin;
+
+import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.gateway.security.AddressList;
+import io.lockstep.settings.Endpoint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** What the page of operators gets. The page itself is tested in a browser, beside the live market. */
+class OverviewTest
+{
+    private static final String METRICS = """
+        # HELP lockstep_ready Ready.
+        lockstep_ready 1
+        lockstep_size{of="accounts"} 3
+        driver_bytes_sent 4
+        lockstep_gateway_command_seconds_bucket{le="1"} 5
+        """;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldTellAdministratorsOfAllProcesses() throws IOException
+    {
+        final int silent = freePort();
+        try (HttpFixture http = new HttpFixture(directory))
+        {
+            http.gate.serveMetrics(AddressList.ANYWHERE, Runnable::run, () -> METRICS);
+            http.gate.addRoutes(new OperationsResource(
+                List.of(new Endpoint("127.0.0.1", http.port()), new Endpoint("127.0.0.1", silent)),
+                () -> "own 1\n", Runnable::run, () -> 7_000)::addTo);
+
+            assertEquals(401, http.signed("GET", "/api/v1/admin/overview", "", http.alice).statusCode());
+            assertEquals("{\"time\":7,\"processes\":[" +
+                "{\"address\":\"127.0.0.1:" + http.port() + "\",\"metrics\":" +
+                "{\"lockstep_ready\":\"1\",\"lockstep_size{of=\\\"accounts\\\"}\":\"3\"}}," +
+                "{\"address\":\"127.0.0.1:" + silent + "\",\"problem\":\"does not answer\"}," +
+                "{\"address\":\"of this page\",\"metrics\":{\"own\":\"1\"}}]}",
+                http.signed("GET", "/api/v1/admin/overview", "", http.admin).body());
+        }
+    }
+
+    /** Nobody listens there: it was this test's own a moment ago. */
+    private static int freePort() throws IOException
+    {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+        {
+            return socket.getLocalPort();
+        }
+    }
+}
