@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What is rehearsed must be what clients do: an error's way through the gateway is another. */
+/** The warm-up must succeed, because an error would exercise other code than real orders do. */
 class GatewayWarmUpTest
 {
     @Test

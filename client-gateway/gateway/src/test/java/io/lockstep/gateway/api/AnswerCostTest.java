@@ -32,7 +32,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** With many markets, assets and orders, answers are bounded, paid for, and not rendered on the model's thread. */
+/**
+ * With many markets, assets and orders, responses are bounded, charged as weight, and rendered off the model's thread.
+ */
 class AnswerCostTest
 {
     private static final int MARKETS = 2_048;

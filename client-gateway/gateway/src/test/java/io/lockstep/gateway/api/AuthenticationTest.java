@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Who may do what: every signed route against every way of not being allowed. */
+/** Authorisation: every signed route against every kind of missing or wrong credential. */
 public class AuthenticationTest
 {
     private static final String ORDER = "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=0.01&price=50000";

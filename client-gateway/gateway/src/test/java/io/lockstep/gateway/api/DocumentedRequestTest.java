@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The request that the documentation shows, run as it stands there. */
+/** Runs the documentation's example request verbatim. */
 class DocumentedRequestTest
 {
     private static final Path PAGE = Path.of("../../docs/api/http.md");

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Clients that keep the secret half of their key to themselves. */
+/** Requests signed with Ed25519, where the gateway holds only the public key. */
 class Ed25519Test
 {
     private static final String ACCOUNT = "/api/v3/account";

@@ -20,7 +20,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Limits on orders that the exchange has, whoever sends them. */
+/** The order rate limits that the exchange enforces for all clients. */
 class ExchangeRatesTest
 {
     private static final String ORDER = "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=0.01&price=50000";

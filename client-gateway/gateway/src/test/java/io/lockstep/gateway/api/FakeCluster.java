@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A cluster port over a real read model, with a thread of its own and answers that the test gives. */
+/** A cluster port over a real read model, with its own thread and outcomes that the test supplies. */
 public final class FakeCluster implements ClusterPort, AutoCloseable
 {
     private static final int MAX_HISTORY = 10_000;

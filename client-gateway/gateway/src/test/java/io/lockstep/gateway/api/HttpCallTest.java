@@ -15,7 +15,7 @@ class HttpCallTest
     private final HttpCall call = new HttpCall(
         "GET", "/", new Params(), (httpStatus, contentType, body) -> answers.add(httpStatus));
 
-    /** What is not answered hangs until the client gives up. */
+    /** An unanswered request would hang until the client times out. */
     @Test
     void shouldAnswerWhateverGoesWrong()
     {

@@ -39,8 +39,8 @@ import javax.crypto.spec.SecretKeySpec;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * A server on a free port with a fake cluster behind it, keys of each kind, and a client that signs. What is streamed
- * goes out when the test says that time passes.
+ * A server on an ephemeral port with a fake cluster, API keys of each kind, and a signing client. Streams are published
+ * when the test advances the time.
  */
 public final class HttpFixture implements AutoCloseable
 {
@@ -60,7 +60,7 @@ public final class HttpFixture implements AutoCloseable
     public final RequestGate gate;
     private final WebSocketGate webSockets;
     public volatile long clockAheadMs;
-    /** What a store has; null when there is none. */
+    /** The CQL store's content; null if there is no store. */
     public volatile OlderHistory store;
     private final OlderHistory older = (OlderHistory)Proxy.newProxyInstance(
         OlderHistory.class.getClassLoader(), new Class<?>[]{OlderHistory.class}, (proxy, method, args) ->
@@ -121,7 +121,7 @@ public final class HttpFixture implements AutoCloseable
         return new WholeHistory(cluster.everything, movements);
     }
 
-    /** Publish what is there. */
+    /** Advances the time and publishes pending stream events. */
     public void passTime(final long milliseconds)
     {
         nowNs += TimeUnit.MILLISECONDS.toNanos(milliseconds);

@@ -28,7 +28,7 @@ import static io.lockstep.gateway.api.order.OrderRoutesTest.rejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Transfers, withdrawals in two phases, and what an administrator may change. */
+/** Transfers, two-phase withdrawals and admin changes. */
 class MoneyAndChangesTest
 {
     private static final String TRANSFER =

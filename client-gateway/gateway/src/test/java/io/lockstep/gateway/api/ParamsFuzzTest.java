@@ -27,7 +27,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Queries and forms beside the JDK's decoder, and then through the routes. */
+/** Fuzzes queries and forms against the JDK's decoder, and then through the routes. */
 class ParamsFuzzTest
 {
     private static final String[] FORMS = {

@@ -16,7 +16,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What clients see of the limits. */
+/** The rate limits as clients see them. */
 class RateLimitsTest
 {
     private static final int WEIGHT = 500;

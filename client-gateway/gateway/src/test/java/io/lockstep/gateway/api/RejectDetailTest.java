@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Every refusal of an order says which limit and which value, beside the dialect's own text. */
+/** Every reject of an order names the limit and the value, in addition to Binance's message. */
 class RejectDetailTest
 {
     private static final String LIMIT = "side=SELL&type=LIMIT&timeInForce=GTC";
@@ -147,7 +147,7 @@ class RejectDetailTest
         assertTrue(response.body().endsWith("\"reject\":\"" + reject + "\"}"), response.body());
     }
 
-    /** The numbers may be missing when the model is behind; the refusal is told all the same. */
+    /** The numbers may be missing when the model is behind, but the reject is still reported. */
     @ParameterizedTest
     @EnumSource(value = RejectCode.class, names = {
         "PRICE_OUTSIDE_BAND", "INSUFFICIENT_BALANCE", "DUPLICATE_CLIENT_ORDER_ID", "TOO_MANY_OPEN_ORDERS",

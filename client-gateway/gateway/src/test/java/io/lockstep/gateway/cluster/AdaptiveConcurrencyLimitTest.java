@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A cluster that answers one command each 0.2 ms, in turn, and clients that ask for more or less than that. */
+/** A cluster that completes one command every 0.2 ms, under loads above and below that rate. */
 class AdaptiveConcurrencyLimitTest
 {
     private static final int MOST = 1024;

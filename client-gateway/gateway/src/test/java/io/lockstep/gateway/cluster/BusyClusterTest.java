@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A cluster that answers slowly gets fewer orders, but all that ends trading. */
+/** A slow cluster gets fewer orders, but still all cancels and halts. */
 class BusyClusterTest extends AgentFixture
 {
     private static final int MOST = 100;

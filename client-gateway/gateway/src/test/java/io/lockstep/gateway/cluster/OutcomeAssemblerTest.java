@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the answers to the newer commands are made into. */
+/** The outcomes assembled from the replies to the newer commands. */
 class OutcomeAssemblerTest extends AgentFixture
 {
     private static final ReplaceOrder REPLACEMENT = new ReplaceOrder(

@@ -32,8 +32,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Whatever the read model begins with, in the end it must equal one that has read all events. The seed is printed when
- * it fails and set by {@code -Dmodel.seed}.
+ * From any start point, the read model must end up equal to one that has replayed all events. The seed is printed on
+ * failure and set by {@code -Dmodel.seed}.
  */
 @Timeout(120)
 class RestoringEventFeedTest

@@ -36,7 +36,7 @@ class RejectTableTest
         assertEquals(mayBeTriedAgain, 503 == httpStatus, reject.name());
     }
 
-    /** The rows that clients match on, verbatim out of the dialect. */
+    /** The rows that clients match on, verbatim from Binance's API. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "INSUFFICIENT_BALANCE | 400 | -2010 | Account has insufficient balance for requested action.",

@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A client that takes its time, by a clock that the test turns. */
+/** Slow and idle clients, under a clock that the test controls. */
 class ConnectionTest
 {
     private static final String REQUEST = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";

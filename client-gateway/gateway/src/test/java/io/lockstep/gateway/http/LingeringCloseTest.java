@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Ends of connections, by a clock that the test turns. */
+/** Closing connections, under a clock that the test controls. */
 class LingeringCloseTest
 {
     private final HalfClosing channel = new HalfClosing();

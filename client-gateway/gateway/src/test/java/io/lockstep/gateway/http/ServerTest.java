@@ -30,7 +30,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What is open to all, and what comes over the wire that is not what it should be. */
+/** The public routes, and malformed HTTP input. */
 class ServerTest
 {
     private static final int SOCKET_TIMEOUT_MS = 10_000;

@@ -18,7 +18,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What client libraries ask when they start with a key. */
+/** The routes that client libraries call at start-up. */
 class WalletTest
 {
     @TempDir

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What an administrator may not ask for: each refusal names the parameter, its limit and the value. */
+/** Invalid admin requests: each error names the parameter, its limit and the value. */
 class AdminLimitsTest
 {
     private static final String INSTRUMENT = "instrumentId=2&symbol=BTC_USDT2&baseAsset=BTC&quoteAsset=USDT" +
@@ -90,7 +90,7 @@ class AdminLimitsTest
         assertRefused(detail, http.form("/api/v1/admin/instruments", form, http.admin));
     }
 
-    /** The exchange has the same limits: what is in its source must be what is refused here. */
+    /** The gateway's limits must equal those in the exchange's source. */
     @ParameterizedTest
     @CsvSource({
         "MAX_ASSETS, 4_096", "MAX_INSTRUMENTS, 4_096", "MAX_SCALE, 18", "MAX_FEE_PPM, 500_000",

@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What an administrator does with the keys of others. */
+/** The admin routes for API keys. */
 class ApiKeysTest
 {
     private static final String PATH = "/api/v1/admin/api-keys";

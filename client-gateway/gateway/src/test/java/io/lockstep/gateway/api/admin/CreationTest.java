@@ -22,7 +22,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A creation can be told from a repeat, and a picked account id is nobody else's. */
+/** A creation is distinguishable from a duplicate, and a generated account id is unique. */
 class CreationTest
 {
     private static final String ACCOUNT = "accounts?accountId=%d";

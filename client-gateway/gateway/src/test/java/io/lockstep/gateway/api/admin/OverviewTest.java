@@ -14,7 +14,7 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What the page of operators gets. The page itself is tested in a browser, beside the live market. */
+/** The data of the operations page. The page itself is tested in a browser with the live market. */
 class OverviewTest
 {
     private static final String METRICS = """

@@ -15,7 +15,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Price levels are written once, and never told when they are no longer true. A full cluster lets nobody read. */
+/** Depth is rendered once and never served stale. A full fake cluster rejects all reads, which proves a cache hit. */
 class DepthCacheTest
 {
     private static final String DEPTH = "/api/v3/depth?symbol=BTCUSDT";

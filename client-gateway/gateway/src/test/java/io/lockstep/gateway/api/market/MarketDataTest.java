@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Instruments and aggregate trades as the dialect gives them. */
+/** Instruments and aggregate trades in Binance's format. */
 class MarketDataTest
 {
     private static final String INFO = "/api/v3/exchangeInfo";

@@ -24,7 +24,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What a venue publishes by law. */
+/** The pre-trade and post-trade transparency routes. */
 class TransparencyTest
 {
     private static final String BEFORE = "/0/public/PreTrade?symbol=";

@@ -27,7 +27,7 @@ import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A replacement whose new order is placed even if the cancel was refused. */
+/** A replacement whose new order is placed even if the cancel was rejected. */
 class CancelThenPlaceHandlerTest
 {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -123,7 +123,7 @@ class CancelThenPlaceHandlerTest
         assertEquals("APPLIED".equals(ofCancel), placed.mayReuseId());
     }
 
-    /** An order that may stand must not be called refused: its owner would place another. */
+    /** An order that may be open must not be reported as rejected: its owner would place another. */
     @ParameterizedTest
     @CsvSource({
         "UNKNOWN,       APPLIED,  503, -1007, 1",

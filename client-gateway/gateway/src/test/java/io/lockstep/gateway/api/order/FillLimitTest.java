@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** An account whose orders keep the exchange busy with very many fills waits before it places more. */
+/** An account whose orders cause very many fills is throttled. */
 class FillLimitTest
 {
     private static final String PATH = "/api/v3/order";

@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Which parameters each type of order takes, and what becomes of them. */
+/** The parameters that each order type accepts, and the commands that they produce. */
 class OrderTypesTest
 {
     private static final long NONE = OrderState.NONE;
