@@ -30,14 +30,11 @@ import java.util.function.Supplier;
  * <p>
  * Read-your-writes: the agent tracks the highest eventSeq of any reply, and runs a read only once the model has reached
  * that event and is at a command boundary.
- * <p>
- * Reads get a bounded share of each duty cycle, so a backlog of reads delays neither commands, keep-alives nor events.
  */
 public final class ClusterAgent implements Agent, ClusterPort
 {
     private static final int REQUEST_LIMIT = 64;
     private static final int LINK_POLL_LIMIT = 256;
-    private static final long READ_BUDGET_NS = TimeUnit.MICROSECONDS.toNanos(100);
     /** How long a cancel or a halt waits under back pressure. Its recvWindow usually expires first. */
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ADMIN_ORDERING_KEY = Long.MIN_VALUE;
@@ -52,12 +49,10 @@ public final class ClusterAgent implements Agent, ClusterPort
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
     /** The ordering keys that met back pressure in this pass over {@link #unsent}. */
     private final LongHashSet blockedKeys = new LongHashSet();
-    /** Reads that belong to an order or a cancel. They do not queue behind queries. */
-    private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
-    private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
     private final Histogram commandDurations = new Histogram();
     private final AdaptiveConcurrencyLimit concurrencyLimit;
     private final AdmissionControl admission;
+    private final ReadScheduler reads;
     private final long sendTimeoutNs;
     private final long readTimeoutNs;
     private final NanoClock clock;
@@ -87,6 +82,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     {
         this.concurrencyLimit = new AdaptiveConcurrencyLimit(maxInFlight, maxWaitNs);
         this.admission = new AdmissionControl(maxInFlight, concurrencyLimit);
+        this.reads = new ReadScheduler(feed, admission, readTimeoutNs, clock);
         this.sendTimeoutNs = sendTimeoutNs;
         this.readTimeoutNs = readTimeoutNs;
         this.clock = clock;
@@ -142,8 +138,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         work += feed.poll();
         feed.track(nowNs, answers.seenEventSeq(), answers.isProbed());
         work += answers.finishWaiting(feed.eventSeq(), nowNs, readTimeoutNs);
-        work += runReads(commandReads, nowNs);
-        work += runReads(queryReads, nowNs);
+        work += reads.poll(nowNs);
         return work;
     }
 
@@ -184,13 +179,12 @@ public final class ClusterAgent implements Agent, ClusterPort
         isConnected = false;
         unsent.forEach(this::abortUnsent);
         answers.abandon("the gateway is stopping");
-        commandReads.forEach(this::timeOutRead);
-        queryReads.forEach(this::timeOutRead);
+        reads.timeOutAll();
         queue.drain((request) ->
         {
             if (request.isRead())
             {
-                timeOutRead(request);
+                reads.timeOut(request);
             }
             else
             {
@@ -358,8 +352,7 @@ public final class ClusterAgent implements Agent, ClusterPort
             taken++;
             if (request.isRead())
             {
-                request.seenEventSeq = answers.seenEventSeq();
-                (Lane.QUERY == request.requester.lane() ? queryReads : commandReads).addLast(request);
+                reads.add(request, answers.seenEventSeq());
             }
             else if (!unsent.isEmpty() || !send(request, nowNs))
             {
@@ -466,44 +459,6 @@ public final class ClusterAgent implements Agent, ClusterPort
         {
             answers.probe(link);
         }
-    }
-
-    private int runReads(final Deque<PendingRequest> reads, final long nowNs)
-    {
-        if (reads.isEmpty())
-        {
-            return 0;
-        }
-        final long deadlineNs = clock.nanoTime() + READ_BUDGET_NS;
-        int done = 0;
-        while (!reads.isEmpty() && (0 == done || clock.nanoTime() - deadlineNs < 0))
-        {
-            final PendingRequest request = reads.peekFirst();
-            // The stream may stall in the middle of a command during a fail-over. Reads must still time out.
-            final boolean isReadable = feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
-            if (!isReadable && null == feed.fault() && nowNs - request.submittedNs < readTimeoutNs)
-            {
-                break;
-            }
-            reads.removeFirst();
-            done++;
-            if (isReadable)
-            {
-                admission.release(request);
-                request.query.run(feed.model());
-            }
-            else
-            {
-                timeOutRead(request);
-            }
-        }
-        return done;
-    }
-
-    private void timeOutRead(final PendingRequest request)
-    {
-        admission.release(request);
-        request.query.runFallback();
     }
 
     private void finish(final PendingRequest request, final Outcome outcome)

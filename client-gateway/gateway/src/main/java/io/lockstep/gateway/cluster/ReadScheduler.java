@@ -1,0 +1,90 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.gateway.cluster.Requester.Lane;
+import org.agrona.concurrent.NanoClock;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs each read once the model has reached the read's eventSeq and is at a command boundary, or times it out. Reads
+ * get a bounded share of each duty cycle, so a backlog of them delays neither commands, keep-alives nor events.
+ * Confined to the agent's thread.
+ */
+final class ReadScheduler
+{
+    private static final long READ_BUDGET_NS = TimeUnit.MICROSECONDS.toNanos(100);
+
+    /** Reads that belong to an order or a cancel. They do not queue behind queries. */
+    private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
+    private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
+    private final ModelFeed feed;
+    private final AdmissionControl admission;
+    private final long readTimeoutNs;
+    private final NanoClock clock;
+
+    ReadScheduler(
+        final ModelFeed feed, final AdmissionControl admission, final long readTimeoutNs, final NanoClock clock)
+    {
+        this.feed = feed;
+        this.admission = admission;
+        this.readTimeoutNs = readTimeoutNs;
+        this.clock = clock;
+    }
+
+    void add(final PendingRequest request, final long minEventSeq)
+    {
+        request.seenEventSeq = minEventSeq;
+        (Lane.QUERY == request.requester.lane() ? queryReads : commandReads).addLast(request);
+    }
+
+    int poll(final long nowNs)
+    {
+        return runReads(commandReads, nowNs) + runReads(queryReads, nowNs);
+    }
+
+    void timeOutAll()
+    {
+        commandReads.forEach(this::timeOut);
+        queryReads.forEach(this::timeOut);
+    }
+
+    void timeOut(final PendingRequest request)
+    {
+        admission.release(request);
+        request.query.runFallback();
+    }
+
+    private int runReads(final Deque<PendingRequest> reads, final long nowNs)
+    {
+        if (reads.isEmpty())
+        {
+            return 0;
+        }
+        final long deadlineNs = clock.nanoTime() + READ_BUDGET_NS;
+        int done = 0;
+        while (!reads.isEmpty() && (0 == done || clock.nanoTime() - deadlineNs < 0))
+        {
+            final PendingRequest request = reads.peekFirst();
+            // The stream may stall in the middle of a command during a fail-over. Reads must still time out.
+            final boolean isReadable = feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
+            if (!isReadable && null == feed.fault() && nowNs - request.submittedNs < readTimeoutNs)
+            {
+                break;
+            }
+            reads.removeFirst();
+            done++;
+            if (isReadable)
+            {
+                admission.release(request);
+                request.query.run(feed.model());
+            }
+            else
+            {
+                timeOut(request);
+            }
+        }
+        return done;
+    }
+}
