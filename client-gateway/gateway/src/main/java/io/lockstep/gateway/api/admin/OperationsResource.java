@@ -17,8 +17,6 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import static io.lockstep.gateway.api.Router.sync;
-
 /** Collects the metrics of the gateway and of the configured nodes and bridge, for the operations page. */
 public final class OperationsResource
 {
@@ -52,14 +50,14 @@ public final class OperationsResource
 
     public void addTo(final Router router)
     {
-        router.signed("GET", "/api/v1/admin/overview", Permission.ADMIN, sync(this::overview));
+        router.signed("GET", "/api/v1/admin/overview", Permission.ADMIN, this::overview);
     }
 
-    private void overview(final HttpCall call)
+    private CompletableFuture<Void> overview(final HttpCall call)
     {
         call.params().requireAllRead();
         final List<CompletableFuture<String>> asked = processes.stream().map(this::ask).toList();
-        CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenRunAsync(() -> call.run(() ->
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenRunAsync(() ->
         {
             final JsonText json = new JsonText().beginObject()
                 .field("time", epochMicros.getAsLong() / 1_000)
@@ -70,7 +68,7 @@ public final class OperationsResource
             }
             write(json, "of this page", ownMetrics.get());
             call.reply(json.endArray().endObject());
-        }), executor);
+        }, executor);
     }
 
     /** Scrapes a process. Completes with null if the scrape fails. */

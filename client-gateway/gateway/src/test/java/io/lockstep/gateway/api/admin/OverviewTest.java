@@ -11,6 +11,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -49,7 +51,23 @@ class OverviewTest
         }
     }
 
-    /** Nobody listens there: it was this test's own a moment ago. */
+    @Test
+    void shouldAnswerWhenTheExecutorIsFull() throws IOException
+    {
+        final Executor full = (task) ->
+        {
+            throw new RejectedExecutionException("full");
+        };
+        try (HttpFixture http = new HttpFixture(directory))
+        {
+            http.gate.addRoutes(new OperationsResource(List.of(new Endpoint("127.0.0.1", http.port())),
+                () -> "own 1\n", full, () -> 7_000)::addTo);
+
+            assertEquals(500, http.signed("GET", "/api/v1/admin/overview", "", http.admin).statusCode());
+        }
+    }
+
+    /** A port that this test has just closed. */
     private static int freePort() throws IOException
     {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
