@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  * Pages through orders, order lists, trades and transfers. Entries that the read model has evicted come from the CQL
  * store; without a store, a page that needs them fails.
  * <p>
- * Call its methods inside a read. A page's future may complete on the render thread or on a store thread, so its
- * entries are copies, and dependent stages must not touch the model.
+ * Call its methods inside a read. The {@code reader} gets copies of the entries and must reply. It may run on the
+ * render thread or on a store thread, so it must not touch the model. Its exceptions become the error response.
  */
 public final class HistoryPager
 {

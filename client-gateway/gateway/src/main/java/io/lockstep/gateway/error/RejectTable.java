@@ -11,7 +11,7 @@ public final class RejectTable
     /** The kind of request. Binance reports an unknown order differently for a cancel and for a query. */
     public enum Request
     {
-        /** A new order, a transfer or an admin command. */
+        /** Any command. An unknown order is reported as for a cancel. */
         COMMAND,
         CANCEL,
         /** A query for one order. */
