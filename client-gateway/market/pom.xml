@@ -6,6 +6,7 @@
   <parent><groupId>io.lockstep</groupId><artifactId>client-gateway</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>market</artifactId>
   <name>Lockstep :: Live Market</name>
+  <description>The live market, and in io.lockstep.tools the clients that all tools share</description>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>

@@ -8,6 +8,7 @@
   <name>Lockstep :: Deploy :: Launcher</name>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>market</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

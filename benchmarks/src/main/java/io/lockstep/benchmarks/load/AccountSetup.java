@@ -1,20 +1,16 @@
 package io.lockstep.benchmarks.load;
 
-/**
- * Makes the exchange ready: reference data, accounts, funds. All of it may be repeated.
- */
+/** Prepares the exchange for a load: reference data, accounts and funds. Every step is idempotent. */
 interface AccountSetup extends AutoCloseable
 {
-    /**
-     * Create the assets, the instrument and the accounts; what is there already is left as it is.
-     */
+    /** Creates the assets, the instrument and the accounts. */
     void create();
 
     /**
-     * Give every account what its part of a run may need.
+     * Deposits enough for each account's share of a run.
      *
-     * @param transferId of the deposits, new for every run.
-     * @param orders     of the run.
+     * @param transferId of the deposits; unique per run.
+     * @param orders     total of the run.
      */
     void fund(String transferId, long orders);
 

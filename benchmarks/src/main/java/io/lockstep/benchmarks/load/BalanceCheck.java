@@ -4,63 +4,52 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
-import io.lockstep.sbe.client.BalanceReportDecoder;
-import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.client.ExecutionReportDecoder;
-import io.lockstep.sbe.common.Bool;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.SignedHttpClient;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
-/** Compares what the gateway says of accounts with what the exchange itself says, over SBE. Single-threaded. */
-final class BalanceCheck implements ExchangeListener
+/** Compares the gateway's balances with the cluster's, which it queries over SBE. Stateless. */
+final class BalanceCheck
 {
-    private static final String PATH = "/api/v3/account?";
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final JsonFactory JSON = new JsonFactory();
     private static final Map<Integer, String> CODES = Map.of(
         LoadInstrument.BASE_ASSET_ID, LoadInstrument.BASE_CODE,
         LoadInstrument.QUOTE_ASSET_ID, LoadInstrument.QUOTE_CODE);
 
-    /** By asset: free and locked, as text. */
-    private Map<String, String> balances;
-    private boolean isDone;
+    private BalanceCheck()
+    {
+    }
 
     /**
-     * Compare the balances of the load's accounts in the load's assets.
+     * Returns a line for each account whose balances in the load's assets differ.
      *
-     * @param context        of an SBE client, all but the listener.
-     * @param url            of the gateway.
-     * @param keys           of the accounts, in the order of their ids.
-     * @param firstAccountId of them.
-     * @return what differs, a line for each account.
-     * @throws IOException when the gateway does not answer.
+     * @param context of an SBE client; this method sets the listener.
+     * @param keys    of the accounts with consecutive ids from {@code firstAccountId}.
      */
     static List<String> differences(
         final ExchangeClient.Context context, final URI url, final List<ApiKey> keys, final long firstAccountId)
         throws IOException
     {
-        final BalanceCheck check = new BalanceCheck();
+        final SignedHttpClient gateway = new SignedHttpClient(url, TIMEOUT);
         final List<String> differences = new ArrayList<>();
-        try (ExchangeClient client = ExchangeClient.connect(context.listener(check));
-            HttpConnection gateway =
-                new HttpConnection(new InetSocketAddress(url.getHost(), url.getPort()), false, null))
+        try (BlockingClient client =
+            new BlockingClient(context, new BlockingClient.Options().sendTimeoutNs(TIMEOUT.toNanos())))
         {
             for (int i = 0; i < keys.size(); i++)
             {
-                final Map<String, String> engine = check.ofEngine(client, firstAccountId + i);
-                final Map<String, String> shown = ofGateway(gateway, url, keys.get(i));
+                final Map<String, String> engine = ofEngine(client, firstAccountId + i);
+                final Map<String, String> shown =
+                    read(gateway.send(keys.get(i), "GET", "/api/v3/account", "", "").body());
                 if (engine.isEmpty() || !engine.equals(shown))
                 {
                     differences.add(
@@ -71,47 +60,18 @@ final class BalanceCheck implements ExchangeListener
         return differences;
     }
 
-    private Map<String, String> ofEngine(final ExchangeClient client, final long accountId)
+    /** Returns "free+locked" by asset code. */
+    private static Map<String, String> ofEngine(final BlockingClient client, final long accountId)
     {
-        balances = new TreeMap<>();
-        isDone = false;
-        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        boolean isSent = false;
-        while (!isDone)
-        {
-            isSent = isSent || client.queryBalances(accountId) >= 0;
-            if (0 == client.poll())
-            {
-                LockSupport.parkNanos(IDLE_NS);
-            }
-            if (System.nanoTime() - deadlineNs > 0)
-            {
-                throw new SetupFailure("the exchange does not tell the balances of account " + accountId);
-            }
-        }
+        final Map<String, String> balances = new TreeMap<>();
+        client.send((exchange) -> exchange.queryBalances(accountId))
+            .requireApplied("balance query of account " + accountId).balances()
+            .forEach((assetId, balance) ->
+                put(balances, CODES.getOrDefault(assetId, ""), text(balance.available()), text(balance.held())));
         return balances;
     }
 
-    private static Map<String, String> ofGateway(final HttpConnection gateway, final URI url, final ApiKey key)
-        throws IOException
-    {
-        final RequestSigner signer = new RequestSigner(key);
-        gateway.send(("GET " + PATH + signer.sign("timestamp=" + System.currentTimeMillis()) +
-            " HTTP/1.1\r\nHost: " + url.getAuthority() + "\r\nX-MBX-APIKEY: " + signer.key() + "\r\n\r\n")
-            .getBytes(StandardCharsets.US_ASCII));
-        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!gateway.poll())
-        {
-            if (System.nanoTime() - deadlineNs > 0)
-            {
-                throw new IOException("GET " + PATH + ": no answer");
-            }
-            LockSupport.parkNanos(IDLE_NS);
-        }
-        return read(gateway.response().body());
-    }
-
-    private static Map<String, String> read(final byte[] body) throws IOException
+    private static Map<String, String> read(final String body) throws IOException
     {
         final Map<String, String> shown = new TreeMap<>();
         try (JsonParser parser = JSON.createParser(body))
@@ -129,7 +89,7 @@ final class BalanceCheck implements ExchangeListener
                         case "locked" -> put(shown, asset, free, parser.getText());
                         default ->
                         {
-                            // Not of a balance.
+                            // Other fields of the account are ignored.
                         }
                     }
                 }
@@ -147,33 +107,8 @@ final class BalanceCheck implements ExchangeListener
         }
     }
 
-    @Override
-    public void onBalanceReport(final BalanceReportDecoder report)
-    {
-        isDone = Bool.TRUE == report.lastOfCommand();
-        report.balances().forEach((balance) -> put(
-            balances, CODES.get(balance.assetId()), text(balance.available()), text(balance.held())));
-    }
-
     private static String text(final long amount)
     {
         return BigDecimal.valueOf(amount, LoadInstrument.ASSET_SCALE).toPlainString();
-    }
-
-    @Override
-    public void onExecutionReport(final ExecutionReportDecoder report)
-    {
-    }
-
-    @Override
-    public void onCommandResult(final CommandResultDecoder result)
-    {
-        throw new SetupFailure("balances: " + result.code());
-    }
-
-    @Override
-    public void onOutcomeUnknown(final long correlationId, final int templateId)
-    {
-        throw new SetupFailure("balances: no answer");
     }
 }

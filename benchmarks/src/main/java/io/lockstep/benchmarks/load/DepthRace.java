@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.load;
 
+import io.lockstep.tools.ToolException;
 import org.agrona.CloseHelper;
 
 import java.io.BufferedReader;
@@ -57,7 +58,7 @@ final class DepthRace implements AutoCloseable
         if (null == port)
         {
             close();
-            throw new SetupFailure("the bare server does not start");
+            throw new ToolException("the bare server does not start");
         }
         bare = new InetSocketAddress(gateway.getAddress(), Integer.parseInt(port));
     }

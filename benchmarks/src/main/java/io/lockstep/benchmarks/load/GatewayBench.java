@@ -84,7 +84,7 @@ public final class GatewayBench implements Callable<Integer>
                 (argument) -> argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null)
             .setExecutionExceptionHandler((ex, commandLine, parsed) ->
             {
-                System.err.println("bench: " + (ex instanceof SetupFailure ? ex.getMessage() : ex.toString()));
+                System.err.println("bench: " + LoadClient.describe(ex));
                 return 1;
             })
             .execute(args);

@@ -1,51 +1,36 @@
 package io.lockstep.benchmarks.load;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.SignedHttpClient;
+import io.lockstep.tools.ToolException;
 
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Prepares over the gateway's own routes, one request after the other: reference data, accounts and their keys by an
- * administrator's key, funds by a cashier's. Keys that the gateway's key file holds already are used again.
+ * Prepares a load over HTTP, which needs no cluster key: reference data, accounts and API keys with the administrator's
+ * key, and funds with the cashier's. It reuses the API keys that the gateway's key file already holds.
  */
 final class GatewaySetup implements AccountSetup
 {
-    private static final int OK = 200;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final JsonFactory JSON = new JsonFactory();
 
-    private final HttpClient client = HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
-    private final URI url;
-    private final RequestSigner admin;
-    private final RequestSigner cashier;
+    private final SignedHttpClient http;
+    private final ApiKey admin;
+    private final ApiKey cashier;
     private final Path apiKeysFile;
     private final long firstAccountId;
     private final int accounts;
     private final List<ApiKey> keys = new ArrayList<>();
 
-    /**
-     * @param url            of the gateway, scheme, host and port.
-     * @param admin          key that may administrate.
-     * @param cashier        key that may move money.
-     * @param apiKeysFile    of the gateway, to find keys of earlier runs in; or null.
-     * @param firstAccountId account 0's id.
-     * @param accounts       number of accounts.
-     */
+    /** @param apiKeysFile the gateway's key file; null to create new keys for all accounts. */
     GatewaySetup(
         final URI url,
         final ApiKey admin,
@@ -54,9 +39,9 @@ final class GatewaySetup implements AccountSetup
         final long firstAccountId,
         final int accounts)
     {
-        this.url = url;
-        this.admin = new RequestSigner(admin);
-        this.cashier = new RequestSigner(cashier);
+        this.http = new SignedHttpClient(url, TIMEOUT);
+        this.admin = admin;
+        this.cashier = cashier;
         this.apiKeysFile = apiKeysFile;
         this.firstAccountId = firstAccountId;
         this.accounts = accounts;
@@ -69,7 +54,7 @@ final class GatewaySetup implements AccountSetup
         post(admin, "/api/v1/admin/assets", asset(LoadInstrument.QUOTE_ASSET_ID, LoadInstrument.QUOTE_CODE));
         createInstrument(LoadInstrument.INSTRUMENT_ID, LoadInstrument.SYMBOL);
         final Map<Long, ApiKey> known = null != apiKeysFile && Files.exists(apiKeysFile) ?
-            ApiKey.traders(apiKeysFile) : Map.of();
+            TraderKeys.read(apiKeysFile) : Map.of();
         for (long accountId = firstAccountId; accountId < firstAccountId + accounts; accountId++)
         {
             post(admin, "/api/v1/admin/accounts", "accountId=" + accountId);
@@ -78,7 +63,7 @@ final class GatewaySetup implements AccountSetup
         }
     }
 
-    /** Another market of the same assets and rules. */
+    /** Creates an instrument with the load's assets and trading rules. */
     void createInstrument(final int instrumentId, final String symbol)
     {
         post(admin, "/api/v1/admin/instruments", instrument(instrumentId, symbol));
@@ -91,9 +76,7 @@ final class GatewaySetup implements AccountSetup
         return new ApiKey(created.get("apiKey"), created.get("secret"));
     }
 
-    /**
-     * @return keys of the accounts, by account index.
-     */
+    /** The accounts' keys, by account index. */
     List<ApiKey> keys()
     {
         return keys;
@@ -146,55 +129,28 @@ final class GatewaySetup implements AccountSetup
         return BigDecimal.valueOf(mantissa, scale).toPlainString();
     }
 
-    Map<String, String> post(final RequestSigner signer, final String path, final String params)
+    /** Posts a signed form, and returns the fields of the response. Any status but 200 throws. */
+    Map<String, String> post(final ApiKey key, final String path, final String params)
     {
-        final String body = signer.signPost(path, params + "&timestamp=" + System.currentTimeMillis());
-        final HttpRequest request = HttpRequest.newBuilder(url.resolve(path))
-            .timeout(TIMEOUT)
-            .header("X-MBX-APIKEY", signer.key())
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
         try
         {
-            final HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            final Map<String, String> fields = fields(response.body());
-            if (OK != response.statusCode())
+            final SignedHttpClient.Response response = http.postForm(key, path, params);
+            final Map<String, String> fields = response.fields();
+            if (!response.isOk())
             {
-                throw new SetupFailure("POST " + path + ": " + response.statusCode() + " " + fields);
+                throw new ToolException("POST " + path + ": " + response.status() + " " + fields);
             }
             return fields;
         }
         catch (final IOException ex)
         {
-            throw new SetupFailure("POST " + path + ": " + ex, ex);
+            throw new ToolException("POST " + path + ": " + ex, ex);
         }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-            throw new SetupFailure("POST " + path + ": interrupted", ex);
-        }
-    }
-
-    private static Map<String, String> fields(final byte[] body) throws IOException
-    {
-        final Map<String, String> fields = new HashMap<>();
-        try (JsonParser parser = JSON.createParser(body))
-        {
-            for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
-            {
-                if (token.isScalarValue() && null != parser.currentName())
-                {
-                    fields.put(parser.currentName(), parser.getText());
-                }
-            }
-        }
-        return fields;
     }
 
     @Override
     public void close()
     {
-        // The JDK's client closes its connections when it is collected; 17 has no other way.
+        // Java 17's HttpClient has no close(). Its connections close when it is garbage collected.
     }
 }

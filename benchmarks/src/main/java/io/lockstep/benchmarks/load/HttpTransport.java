@@ -1,11 +1,13 @@
 package io.lockstep.benchmarks.load;
 
 import io.lockstep.sbe.common.Side;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.RequestSigner;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.channels.Selector;

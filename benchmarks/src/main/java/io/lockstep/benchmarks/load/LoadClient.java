@@ -1,5 +1,7 @@
 package io.lockstep.benchmarks.load;
 
+import io.lockstep.settings.SettingsException;
+import io.lockstep.tools.ToolException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,10 +59,17 @@ public final class LoadClient implements Callable<Integer>
             .setErr(new java.io.PrintWriter(progress, true))
             .setExecutionExceptionHandler((ex, commandLine, parsed) ->
             {
-                progress.println("load: " + (ex instanceof SetupFailure ? ex.getMessage() : ex.toString()));
+                progress.println("load: " + describe(ex));
                 return VOID;
             })
             .execute(args);
+    }
+
+    /** Returns the message of an expected failure, and the class and message of any other. */
+    static String describe(final Exception failure)
+    {
+        final boolean isExpected = failure instanceof ToolException || failure instanceof SettingsException;
+        return isExpected ? failure.getMessage() : failure.toString();
     }
 
     @Override

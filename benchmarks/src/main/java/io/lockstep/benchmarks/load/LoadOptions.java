@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.load;
 
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.tools.ApiKey;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;

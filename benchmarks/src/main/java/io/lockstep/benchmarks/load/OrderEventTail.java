@@ -4,6 +4,7 @@ import io.lockstep.client.EventTail;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.tools.ToolException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -55,7 +56,7 @@ final class OrderEventTail implements AutoCloseable
         {
             if (null != failure || System.nanoTime() - deadlineNs > 0)
             {
-                throw new SetupFailure("event stream not followed up to " + wantedEventSeq + " but to " + eventSeq +
+                throw new ToolException("event stream not followed up to " + wantedEventSeq + " but to " + eventSeq +
                     (null == failure ? "" : ": " + failure));
             }
             LockSupport.parkNanos(WAIT_NS);

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.load;
 
+import io.lockstep.tools.ToolException;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoopGroup;
@@ -108,7 +109,7 @@ final class StreamReaders implements AutoCloseable
         {
             final int subscribed = ready.get();
             close();
-            throw new SetupFailure("only " + subscribed + " of " + count + " readers could subscribe; the gateway's " +
+            throw new ToolException("only " + subscribed + " of " + count + " readers could subscribe; the gateway's " +
                 "websocket.max.connections must allow them");
         }
     }

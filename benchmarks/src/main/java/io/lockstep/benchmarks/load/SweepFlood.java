@@ -1,5 +1,7 @@
 package io.lockstep.benchmarks.load;
 
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.ToolException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoopGroup;
@@ -37,10 +39,10 @@ final class SweepFlood implements AutoCloseable
     private final EventLoopGroup group = WebSocketClients.threads(1);
     private final LongAdder reports = new LongAdder();
     private final GatewaySetup accounts;
-    private final RequestSigner maker;
+    private final ApiKey maker;
     private final URI url;
     private final int icebergs;
-    private RequestSigner taker;
+    private ApiKey taker;
     private int resting;
 
     /** Uses the four accounts after those of the main load. Every second one is funded as a buyer. */
@@ -54,14 +56,14 @@ final class SweepFlood implements AutoCloseable
         accounts.create();
         accounts.createInstrument(INSTRUMENT_ID, SYMBOL);
         accounts.fund("sweep" + System.currentTimeMillis(), FUNDED_ORDERS);
-        maker = new RequestSigner(accounts.keys().get(0));
-        taker = new RequestSigner(accounts.keys().get(1));
+        maker = accounts.keys().get(0);
+        taker = accounts.keys().get(1);
     }
 
     /** Switches to a taker whose fill rate limit is still unused. */
     void endWarmUp()
     {
-        taker = new RequestSigner(accounts.keys().get(3));
+        taker = accounts.keys().get(3);
         reports.reset();
     }
 
@@ -79,7 +81,7 @@ final class SweepFlood implements AutoCloseable
                 maker, "/api/v3/batchOrders", "batchOrders=" + URLEncoder.encode(batch, StandardCharsets.UTF_8));
             if (answer.containsKey("code"))
             {
-                throw new SetupFailure("an iceberg was rejected: " + answer.get("detail"));
+                throw new ToolException("an iceberg was rejected: " + answer.get("detail"));
             }
             resting += count;
         }
@@ -127,7 +129,7 @@ final class SweepFlood implements AutoCloseable
         {
             return accounts.post(taker, "/api/v3/order", order("BUY", resting)).get("status");
         }
-        catch (final SetupFailure ex)
+        catch (final ToolException ex)
         {
             if (ex.getMessage().contains("code=-1015"))
             {

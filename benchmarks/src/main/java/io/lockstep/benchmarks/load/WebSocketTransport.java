@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.RequestSigner;
+import io.lockstep.tools.ToolException;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -105,7 +108,7 @@ final class WebSocketTransport implements OrderTransport
         if (!isOpen(ready))
         {
             close();
-            throw new SetupFailure("not every one of " + connections + " WebSocket connections could be opened");
+            throw new ToolException("not every one of " + connections + " WebSocket connections could be opened");
         }
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.benchmarks.load;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.tools.ApiKey;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.load;
 
 import io.lockstep.sbe.common.Side;
+import io.lockstep.tools.ApiKey;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -6,67 +6,55 @@ import io.lockstep.idle.WakeupGroup;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
-import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.MarketSetup;
+import io.lockstep.tools.Reply;
 import org.agrona.concurrent.IdleStrategy;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * A session with the exchange that either asks and waits, or sends orders and counts their answers. Single-threaded;
- * the figures may be read by any thread.
+ * The live market's SBE session. It sends set-up commands through a {@link BlockingClient} and orders asynchronously,
+ * and counts rejects and other clients' events. Single-threaded; any thread may read the volatile counters.
  */
 final class ExchangeSession implements ExchangeListener, AutoCloseable
 {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private final BlockingClient blockingClient;
     private final ExchangeClient client;
     private final IdleStrategy idleStrategy;
     private final BooleanSupplier isStopped;
-    private final Map<Integer, Balance> balances = new HashMap<>();
-    private long awaited = ExchangeClient.BACK_PRESSURED;
-    private boolean isAnswered;
     private boolean isOrderLost;
-    private RejectCode answer;
     private long eventSeq;
     private long lastEventSeq;
-    private boolean wasAllTold;
+    private boolean isNextGapForeign;
     private long othersEventCount;
     private volatile long orderCount;
-    private volatile long refusedCount;
-    private volatile RejectCode lastRefusal = RejectCode.NONE;
+    private volatile long rejectCount;
+    private volatile RejectCode lastReject = RejectCode.NONE;
     private volatile boolean isConnected;
 
     /**
-     * Start to connect; this does not wait for the exchange.
+     * Begins to connect, without waiting for the exchange.
      *
-     * @param context   of the client, all but the listener.
+     * @param context   of the client; this constructor sets the listener.
      * @param wakeups   of the client's media driver.
-     * @param isStopped ends whatever waits for the exchange, by a {@link StoppedException}.
+     * @param isStopped once true, every wait ends with a {@link StoppedException}.
      */
     ExchangeSession(final ExchangeClient.Context context, final WakeupGroup wakeups, final BooleanSupplier isStopped)
     {
         idleStrategy = wakeups.newAgent((streamId) -> true);
         this.isStopped = isStopped;
-        client = ExchangeClient.connect(context.listener(this).connectTimeoutNs(0));
-    }
-
-    /**
-     * A balance.
-     *
-     * @param available minor units that can be used.
-     * @param held      minor units that open orders hold.
-     * @param version   one more with every change.
-     */
-    record Balance(long available, long held, long version)
-    {
-        /** Of an asset that the account never had. */
-        static final Balance NONE = new Balance(0, 0, 0);
+        blockingClient = new BlockingClient(
+            context.connectTimeoutNs(0),
+            new BlockingClient.Options().resendUnknown().afterPoll(this::afterPoll).observer(this));
+        client = blockingClient.session();
     }
 
     /** Thrown out of a wait when the process is shutting down. */
@@ -76,63 +64,36 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
 
         StoppedException()
         {
-            super("told to stop");
+            super("the market is stopping");
         }
     }
 
-    /**
-     * Send one command until there is an answer. It must be safe to repeat.
-     *
-     * @param command sends it with the client it is given, and returns what that returned.
-     * @return NONE when it was applied, now or before.
-     */
+    /** Returns a set-up whose steps are resent until they are answered. */
+    MarketSetup setup()
+    {
+        return new MarketSetup(blockingClient);
+    }
+
+    /** Sends an idempotent command until it is answered. Returns NONE if it was applied, now or earlier. */
     RejectCode ask(final ToLongFunction<ExchangeClient> command)
     {
-        awaited = ExchangeClient.BACK_PRESSURED;
-        isAnswered = false;
-        while (!isAnswered)
-        {
-            if (awaited < 0)
-            {
-                awaited = command.applyAsLong(client);
-            }
-            poll();
-        }
-        return answer;
+        return blockingClient.send(command).rejectCode();
     }
 
-    /** The last event when the last question was answered. */
+    /** The event sequence number in the latest result of a blocking command. */
     long eventSeq()
     {
         return eventSeq;
     }
 
-    /**
-     * Ask for the balances of an account.
-     *
-     * @param accountId of it.
-     * @return them by asset id, those that the account ever had.
-     */
-    Map<Integer, Balance> balances(final long accountId)
+    /** Returns an account's balances by asset id, for every asset that it has ever held. */
+    Map<Integer, Reply.Balance> balances(final long accountId)
     {
-        final RejectCode code = ask((exchange) ->
-        {
-            balances.clear();
-            return exchange.queryBalances(accountId);
-        });
-        if (RejectCode.NONE != code)
-        {
-            throw new MarketException("balances of account " + accountId + " are refused: " + code);
-        }
-        return Map.copyOf(balances);
+        return blockingClient.send((exchange) -> exchange.queryBalances(accountId))
+            .requireApplied("balance query of account " + accountId).balances();
     }
 
-    /**
-     * Send an order without waiting for its answer.
-     *
-     * @param command to send.
-     * @return false when it must be tried again.
-     */
+    /** Sends an order without waiting for its response. Returns false on back pressure, or without a session. */
     boolean offer(final OrderCommand command)
     {
         if (command.send(client) < 0)
@@ -143,20 +104,22 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         return true;
     }
 
-    /** Receive answers, or rest a little when there are none. */
+    /** Polls for responses, and idles if there are none. */
     void poll()
     {
-        if (0 == receive())
+        afterPoll(client.poll());
+    }
+
+    private void afterPoll(final int workCount)
+    {
+        isConnected = client.isConnected();
+        if (0 == workCount)
         {
             rest();
         }
     }
 
-    /**
-     * Receive answers.
-     *
-     * @return 0 when there are none.
-     */
+    /** Polls for responses without idling, and returns the work count. */
     int receive()
     {
         final int workCount = client.poll();
@@ -164,7 +127,7 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         return workCount;
     }
 
-    /** Sleep until a message comes, or for a little. */
+    /** Parks until a message arrives, or briefly. */
     void rest()
     {
         if (isStopped.getAsBoolean())
@@ -174,7 +137,7 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         idleStrategy.idle(0);
     }
 
-    /** Wait a moment before what was refused is asked for again. */
+    /** Backs off before a retry, and keeps the session alive meanwhile. */
     void pause()
     {
         final long beginNs = System.nanoTime();
@@ -184,13 +147,13 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         }
     }
 
-    /** Have all orders been answered? */
+    /** Returns true if no command is in flight. */
     boolean isQuiet()
     {
         return 0 == client.inFlight();
     }
 
-    /** Was the fate of an order never told since this was last asked? */
+    /** Returns true if an order has had an unknown outcome since the previous call. */
     boolean takeOrderLost()
     {
         final boolean isLost = isOrderLost;
@@ -198,25 +161,20 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         return isLost;
     }
 
-    /** Events that others caused between two steps of the market. */
+    /** Events of other clients, inferred from gaps in the event sequence numbers of this session's responses. */
     long othersEventCount()
     {
         return othersEventCount;
     }
 
-    /**
-     * Count what came between two answers.
-     *
-     * @param answerEventSeq event that is answered with.
-     * @param isAllTold      whether the command has no events but those that are answered with.
-     */
-    private void see(final long answerEventSeq, final boolean isAllTold)
+    /** @param isComplete false if the command may have further events that this session gets no report of. */
+    private void onEventSeq(final long responseEventSeq, final boolean isComplete)
     {
-        if (answerEventSeq > lastEventSeq)
+        if (responseEventSeq > lastEventSeq)
         {
-            othersEventCount += wasAllTold ? answerEventSeq - lastEventSeq - 1 : 0;
-            lastEventSeq = answerEventSeq;
-            wasAllTold = isAllTold;
+            othersEventCount += isNextGapForeign ? responseEventSeq - lastEventSeq - 1 : 0;
+            lastEventSeq = responseEventSeq;
+            isNextGapForeign = isComplete;
         }
     }
 
@@ -230,79 +188,57 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         return orderCount;
     }
 
-    long refusedCount()
+    long rejectCount()
     {
-        return refusedCount;
+        return rejectCount;
     }
 
-    /** NONE when nothing was refused yet. */
-    RejectCode lastRefusal()
+    /** NONE until the first reject. */
+    RejectCode lastReject()
     {
-        return lastRefusal;
+        return lastReject;
     }
 
     @Override
     public void onExecutionReport(final ExecutionReportDecoder report)
     {
-        // Orders are not followed: the flow goes on whatever becomes of them.
-        // A quote may end older ones that it meets, and nobody is told of these.
-        see(report.eventSeq(), Accounts.MAKER != report.accountId() || ExecType.CANCELED == report.execType());
+        // A new quote may expire older quotes by self-trade prevention, and those events are not reported here.
+        onEventSeq(report.eventSeq(), Accounts.MAKER != report.accountId() || ExecType.CANCELED == report.execType());
     }
 
     @Override
     public void onCommandResult(final CommandResultDecoder result)
     {
-        if (result.correlationId() == awaited)
+        if (blockingClient.isAwaited(result.correlationId()))
         {
-            answer = result.code();
             eventSeq = result.eventSeq();
-            // One question may cause many events, and the answer tells the last of them only.
-            wasAllTold = false;
-            see(eventSeq, true);
-            isAnswered = true;
+            // A blocking command may cause many events, and its result names only the last.
+            isNextGapForeign = false;
+            onEventSeq(eventSeq, true);
         }
         else if (RejectCode.NONE != result.code())
         {
-            see(result.eventSeq(), true);
-            refusedCount++;
-            lastRefusal = result.code();
+            onEventSeq(result.eventSeq(), true);
+            rejectCount++;
+            lastReject = result.code();
         }
     }
 
     @Override
     public void onBalanceReport(final BalanceReportDecoder report)
     {
-        if (report.correlationId() == awaited)
-        {
-            final boolean isLast = Bool.TRUE == report.lastOfCommand();
-            for (final BalanceReportDecoder.BalancesDecoder each : report.balances())
-            {
-                balances.put(each.assetId(), new Balance(each.available(), each.held(), each.version()));
-            }
-            if (isLast)
-            {
-                answer = RejectCode.NONE;
-                isAnswered = true;
-            }
-        }
+        // The blocking client collects the balances.
     }
 
     @Override
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
-        if (correlationId == awaited)
-        {
-            awaited = ExchangeClient.BACK_PRESSURED;
-        }
-        else
-        {
-            isOrderLost = true;
-        }
+        isOrderLost |= !blockingClient.isAwaited(correlationId);
     }
 
     @Override
     public void close()
     {
-        client.close();
+        blockingClient.close();
     }
 }

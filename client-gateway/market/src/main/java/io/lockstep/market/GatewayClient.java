@@ -3,47 +3,40 @@ package io.lockstep.market;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.SignedHttpClient;
+import io.lockstep.tools.SignedHttpClient.Response;
+import io.lockstep.tools.ToolException;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Asks the gateway for what only it has: last prices, and API keys for people. Single-threaded. */
+/** The live market's requests to the gateway: last prices, and API keys for the test users. */
 final class GatewayClient
 {
-    private static final int OK = 200;
     private static final int UNAUTHORISED = 401;
     private static final int SERVER_ERROR = 500;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonFactory JSON = new JsonFactory();
 
-    private final HttpClient client = HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
-    private final URI url;
+    private final SignedHttpClient http;
     private final ApiKey admin;
 
-    /**
-     * @param url   scheme, host and port.
-     * @param admin key that may make others.
-     */
     GatewayClient(final URI url, final ApiKey admin)
     {
-        this.url = url;
+        this.http = new SignedHttpClient(url, TIMEOUT);
         this.admin = admin;
     }
 
-    /** Does it answer, and does it know what the exchange knows? */
+    /** Returns true if the gateway responds and its read model has caught up. */
     boolean isReady()
     {
         try
         {
-            return OK == send(HttpRequest.newBuilder(url.resolve("/readyz"))).statusCode();
+            return http.get("/readyz", "").isOk();
         }
         catch (final IOException ex)
         {
@@ -51,16 +44,10 @@ final class GatewayClient
         }
     }
 
-    /**
-     * The price of the last trade of each market.
-     *
-     * @return by symbol; 0 where nothing was traded yet.
-     * @throws IOException if there is no answer.
-     */
+    /** Returns the last trade's price by symbol; 0 for a market without a trade. */
     Map<String, Double> lastPrices() throws IOException
     {
-        final HttpResponse<byte[]> response = send(HttpRequest.newBuilder(url.resolve("/api/v3/ticker/price")));
-        require("last prices", response);
+        final Response response = requireOk("last prices", http.get("/api/v3/ticker/price", ""));
         final Map<String, Double> prices = new HashMap<>();
         try (JsonParser parser = JSON.createParser(response.body()))
         {
@@ -80,76 +67,33 @@ final class GatewayClient
         return prices;
     }
 
-    /**
-     * Does the gateway know a key?
-     *
-     * @param key that was made earlier.
-     * @return false when another must be made.
-     * @throws IOException if there is no answer.
-     */
+    /** Returns false if the gateway no longer accepts this key. */
     boolean isKnown(final ApiKey key) throws IOException
     {
-        final String query = key.sign("timestamp=" + System.currentTimeMillis());
-        return UNAUTHORISED != send(HttpRequest.newBuilder(url.resolve("/api/v3/account?" + query))
-            .header("X-MBX-APIKEY", key.key())).statusCode();
+        return UNAUTHORISED != http.send(key, "GET", "/api/v3/account", "", "").status();
     }
 
-    /**
-     * Make a key that may read and trade, with the client order id rule that Binance's bots expect.
-     *
-     * @param accountId whose key it is.
-     * @return the key.
-     * @throws IOException if there is no answer.
-     */
+    /** Creates a key that may read and trade, with the client order id rule that Binance's bots expect. */
     ApiKey createKey(final long accountId) throws IOException
     {
-        final String path = "/api/v1/admin/api-keys";
-        final String body = admin.signPost(path, "accountId=" + accountId +
-            "&permissions=READ,TRADE&clientOrderIdRule=BINANCE&timestamp=" + System.currentTimeMillis());
-        final HttpResponse<byte[]> response = send(HttpRequest.newBuilder(url.resolve(path))
-            .header("X-MBX-APIKEY", admin.key())
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(body)));
-        require("API key for account " + accountId, response);
-        final Map<String, String> fields = new HashMap<>();
-        try (JsonParser parser = JSON.createParser(response.body()))
-        {
-            for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
-            {
-                if (token.isScalarValue() && null != parser.currentName())
-                {
-                    fields.put(parser.currentName(), parser.getText());
-                }
-            }
-        }
+        final Map<String, String> fields = requireOk("API key for account " + accountId, http.postForm(
+            admin, "/api/v1/admin/api-keys",
+            "accountId=" + accountId + "&permissions=READ,TRADE&clientOrderIdRule=BINANCE")).fields();
         return new ApiKey(fields.get("apiKey"), fields.get("secret"));
     }
 
-    /** What the gateway cannot do just now may be asked again; what it refuses may not. */
-    private static void require(final String what, final HttpResponse<byte[]> response) throws IOException
+    /** A 5xx status throws an IOException, which the caller retries. Any other error is fatal. */
+    private static Response requireOk(final String subject, final Response response) throws IOException
     {
-        if (OK != response.statusCode())
+        if (response.isOk())
         {
-            final String problem = what + ": the gateway answers " + response.statusCode() + " " +
-                new String(response.body(), StandardCharsets.UTF_8);
-            if (response.statusCode() >= SERVER_ERROR)
-            {
-                throw new IOException(problem);
-            }
-            throw new MarketException(problem);
+            return response;
         }
-    }
-
-    private HttpResponse<byte[]> send(final HttpRequest.Builder request) throws IOException
-    {
-        try
+        final String problem = subject + ": the gateway responded with " + response.status() + " " + response.body();
+        if (response.status() >= SERVER_ERROR)
         {
-            return client.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
+            throw new IOException(problem);
         }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", ex);
-        }
+        throw new ToolException(problem);
     }
 }

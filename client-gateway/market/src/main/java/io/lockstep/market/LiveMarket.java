@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LiveMarket
 {
-    private static final Logger LOGGER = LoggerFactory.getLogger(LiveMarket.class);
+    private static final String LOG_CONFIGURATION = "logback.configurationFile";
     private static final long CLOSE_TIMEOUT_S = 15;
     private static final String USAGE = """
         Usage: LiveMarket CONFIG.properties
@@ -32,7 +32,18 @@ public final class LiveMarket
     /** Runs the process; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
+        // Not logback.xml at the root of the jar, because other tools have this jar on their class path.
+        if (null == System.getProperty(LOG_CONFIGURATION))
+        {
+            System.setProperty(LOG_CONFIGURATION, "io/lockstep/market/logback.xml");
+        }
         System.exit(run(args));
+    }
+
+    /** Not a constant, so that Logback starts only after {@link #main} has chosen its configuration. */
+    private static Logger logger()
+    {
+        return LoggerFactory.getLogger(LiveMarket.class);
     }
 
     private static int run(final String[] args)
@@ -50,7 +61,7 @@ public final class LiveMarket
         try
         {
             final MarketConfiguration configuration = MarketConfiguration.load(Path.of(args[0]));
-            configuration.warnings().forEach(LOGGER::warn);
+            configuration.warnings().forEach(logger()::warn);
             serve(configuration);
             return 0;
         }
@@ -61,7 +72,7 @@ public final class LiveMarket
         }
         catch (final IOException | RuntimeException ex)
         {
-            LOGGER.error("market failed: {}", ex.getMessage(), ex);
+            logger().error("market failed: {}", ex.getMessage(), ex);
             return 1;
         }
     }
@@ -74,7 +85,7 @@ public final class LiveMarket
         try (maker)
         {
             Runtime.getRuntime().addShutdownHook(hook);
-            LOGGER.info("market started, status on port {}", maker.port());
+            logger().info("market started, status on port {}", maker.port());
             maker.run();
         }
         catch (final RuntimeException ex)
@@ -106,7 +117,7 @@ public final class LiveMarket
         }
         catch (final InterruptedException ex)
         {
-            LOGGER.warn("interrupted while stopping");
+            logger().warn("interrupted while stopping");
         }
         ((LoggerContext)LoggerFactory.getILoggerFactory()).stop();
         Runtime.getRuntime().halt(isClosed ? 0 : 1);

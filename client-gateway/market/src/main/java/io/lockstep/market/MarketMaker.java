@@ -6,6 +6,8 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.ToolException;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,7 +109,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
             waitingFor = "the gateway at " + configuration.gatewayUrl();
             final Map<String, Double> lastPrices = untilAnswered(gateway::lastPrices);
             waitingFor = "a session with the exchange at " + configuration.ingress();
-            final MarketSetup setup = new MarketSetup(session, this::catalogue);
+            final MarketProvisioner setup = new MarketProvisioner(session, this::catalogue);
             markets = setup.createMarkets(lastPrices.keySet());
             waitingFor = "accounts and money";
             setup.createAccounts();
@@ -225,7 +227,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         {
             trading.cancelQuotes();
         }
-        catch (final ExchangeSession.StoppedException | MarketException ex)
+        catch (final ExchangeSession.StoppedException | ToolException ex)
         {
             LOGGER.warn("the quotes stay until the next start: {}", ex.getMessage());
         }
@@ -253,7 +255,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         generator.writeEndArray();
         generator.writeNumberField("steps", null == trading ? 0 : trading.stepCount());
         generator.writeNumberField("orders", session.orderCount());
-        generator.writeNumberField("refused", session.refusedCount());
-        generator.writeStringField("lastRefusal", session.lastRefusal().name());
+        generator.writeNumberField("refused", session.rejectCount());
+        generator.writeStringField("lastRefusal", session.lastReject().name());
     }
 }

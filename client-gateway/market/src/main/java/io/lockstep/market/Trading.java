@@ -1,6 +1,7 @@
 package io.lockstep.market;
 
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.tools.ToolException;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -15,13 +16,13 @@ final class Trading
     private static final long STEPS_PER_FILL = 2_400;
 
     private final ExchangeSession session;
-    private final MarketSetup setup;
+    private final MarketProvisioner setup;
     private final MarketFlow flow;
     private final Pace pace;
     private final Queue<OrderCommand> unsent = new ArrayDeque<>();
     private volatile long stepCount;
 
-    Trading(final ExchangeSession session, final MarketSetup setup, final MarketFlow flow, final Pace pace)
+    Trading(final ExchangeSession session, final MarketProvisioner setup, final MarketFlow flow, final Pace pace)
     {
         this.session = session;
         this.setup = setup;
@@ -96,7 +97,7 @@ final class Trading
         final RejectCode code = session.ask((exchange) -> exchange.massCancel(Accounts.MAKER, 0, null));
         if (RejectCode.NONE != code)
         {
-            throw new MarketException("cancelling the quotes is refused: " + code);
+            throw new ToolException("mass cancel of the quotes rejected: " + code);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.market;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
+import io.lockstep.tools.ApiKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

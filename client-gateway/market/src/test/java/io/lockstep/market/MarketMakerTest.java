@@ -8,6 +8,8 @@ import io.lockstep.client.InstrumentRequest;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.testing.Await;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.RequestSigner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -230,8 +232,8 @@ class MarketMakerTest
     private String signed(final ApiKey key, final String method, final String path, final String params)
     {
         return send(HttpRequest.newBuilder(market.gatewayUrl().resolve(
-            path + "?" + key.sign(params + "&timestamp=" + System.currentTimeMillis())))
-            .header("X-MBX-APIKEY", key.key())
+            path + "?" + new RequestSigner(key).sign(params + "&timestamp=" + System.currentTimeMillis())))
+            .header("X-MBX-APIKEY", key.name())
             .method(method, HttpRequest.BodyPublishers.noBody())).body();
     }
 

@@ -21,7 +21,7 @@ final class NewMarket implements AutoCloseable
     {
         session = connect(cluster);
         session.ask((exchange) -> exchange.genesis(CHAIN_ID));
-        final MarketSetup setup = new MarketSetup(session, () ->
+        final MarketProvisioner setup = new MarketProvisioner(session, () ->
         {
             throw new AssertionError("a new exchange has no past to read");
         });

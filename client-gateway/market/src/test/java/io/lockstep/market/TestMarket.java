@@ -5,6 +5,7 @@ import io.lockstep.gateway.GatewayServer;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
+import io.lockstep.tools.ApiKey;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.lockstep.market;
 
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.testing.TestCluster;
+import io.lockstep.tools.Reply;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +29,7 @@ class TradingTest
         try (TestCluster cluster = TestCluster.launch(3); NewMarket market = new NewMarket(cluster, SEED))
         {
             market.trading().run(STEPS);
-            final Map<Integer, ExchangeSession.Balance> before = market.session().balances(Accounts.MAKER);
+            final Map<Integer, Reply.Balance> before = market.session().balances(Accounts.MAKER);
             final int leader = cluster.awaitReady();
 
             cluster.kill(leader);
@@ -36,7 +37,7 @@ class TradingTest
 
             assertNotEquals(leader, cluster.awaitReady());
             assertEquals(2 * STEPS, market.trading().stepCount());
-            final Map<Integer, ExchangeSession.Balance> after = market.session().balances(Accounts.MAKER);
+            final Map<Integer, Reply.Balance> after = market.session().balances(Accounts.MAKER);
             before.forEach((assetId, balance) -> assertTrue(
                 after.get(assetId).version() > balance.version() && after.get(assetId).held() > 0,
                 () -> "asset " + assetId + " was " + balance + ", is " + after.get(assetId)));

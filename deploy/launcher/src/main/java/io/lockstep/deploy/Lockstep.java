@@ -26,7 +26,7 @@ import io.lockstep.deploy.command.TopicCommand;
 import io.lockstep.deploy.command.UpCommand;
 import io.lockstep.deploy.command.VerifyBalanceCommand;
 import io.lockstep.deploy.command.VerifyCommand;
-import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.ToolException;
 import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -88,7 +88,7 @@ public final class Lockstep implements Runnable
 
     private static String explain(final Exception failure)
     {
-        return failure instanceof CommandFailure ? failure.getMessage() : failure.toString();
+        return failure instanceof ToolException ? failure.getMessage() : failure.toString();
     }
 
     @Override

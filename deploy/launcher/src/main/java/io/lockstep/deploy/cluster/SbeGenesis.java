@@ -5,6 +5,8 @@ import io.lockstep.deploy.parts.ChainGenesis;
 import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.Reply;
 import java.util.Map;
 
 /**
@@ -27,7 +29,7 @@ public final class SbeGenesis implements ChainGenesis
             }
         }
         final long chainId = instance.settings().chainId();
-        try (BlockingClient client = new BlockingClient(instance, "admin"))
+        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
         {
             final Reply reply = client.send((exchange) -> exchange.genesis(chainId));
             if (!reply.applied())
@@ -41,7 +43,7 @@ public final class SbeGenesis implements ChainGenesis
 
     private static String raiseFeatureLevel(final Instance instance)
     {
-        try (BlockingClient client = new BlockingClient(instance, "admin"))
+        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
         {
             final Reply reply = client.send((exchange) -> exchange.setFeatureLevel(FeatureLevel.LATEST));
             if (!reply.applied())

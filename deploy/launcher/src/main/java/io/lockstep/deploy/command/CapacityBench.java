@@ -1,10 +1,9 @@
 package io.lockstep.deploy.command;
 
-import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.InstrumentRequest;
 import io.lockstep.client.OrderRequest;
-import io.lockstep.deploy.cluster.BlockingClient;
-import io.lockstep.deploy.demo.HttpApi;
+import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -16,6 +15,9 @@ import io.lockstep.deploy.parts.StatusPage;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.MarketSetup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,9 +37,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
-import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -86,8 +87,8 @@ final class CapacityBench implements Callable<Integer>
 
     private final SourceTree sources;
     private final Instance instance;
-    private HttpApi http;
-    private HttpApi.Key trader;
+    private GatewayApi http;
+    private ApiKey trader;
 
     CapacityBench(final SourceTree sources)
     {
@@ -118,7 +119,7 @@ final class CapacityBench implements Callable<Integer>
     private boolean run(final LocalExchange exchange)
     {
         exchange.up(Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY));
-        http = new HttpApi(instance.settings().ports().gateway());
+        http = new GatewayApi(instance.settings().ports().gateway());
         final long beginNs = System.nanoTime();
         final long filledEventSeq = fill();
         say("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
@@ -126,9 +127,9 @@ final class CapacityBench implements Callable<Integer>
         require(Await.until(Await.TIMEOUT_MS, () -> metric("lockstep_gateway_event_seq") >= filledEventSeq),
             "timed out waiting for the gateway to catch up");
         final Map<String, Object> key = answer(http.signed(
-            HttpApi.Key.read(instance.apiKeyFile("admin")), "POST", "/api/v1/admin/api-keys",
+            ApiKey.read(instance.apiKeyFile("admin")), "POST", "/api/v1/admin/api-keys",
             "accountId", Long.toString(FIRST_ACCOUNT_ID), "permissions", "READ,TRADE")).json();
-        trader = new HttpApi.Key(String.valueOf(key.get("apiKey")), String.valueOf(key.get("secret")));
+        trader = new ApiKey(String.valueOf(key.get("apiKey")), String.valueOf(key.get("secret")));
 
         final Path modelFile = instance.data(Instance.GATEWAY).resolve("read-model");
         final long filledMs = System.currentTimeMillis();
@@ -154,20 +155,23 @@ final class CapacityBench implements Callable<Integer>
     /** Returns the eventSeq of the last event. */
     private long fill()
     {
-        try (BlockingClient client = new BlockingClient(instance, "gateway"))
+        try (BlockingClient client = ClusterClients.connect(instance, "gateway"))
         {
-            send(client, 1, (i) -> (exchange) -> exchange.createAsset(QUOTE_ASSET_ID, 2, "USD"));
-            send(client, markets, (i) -> (exchange) -> exchange.createAsset(2 + i, 0, "A" + i));
-            send(client, markets, (i) -> (exchange) -> exchange.createInstrument(new InstrumentRequest()
-                .instrumentId(1 + i).symbol("A" + i + "_USD").baseAssetId(2 + i).quoteAssetId(QUOTE_ASSET_ID)
-                .priceScale(2).quantityScale(0).tickSize(1).minPrice(1).maxPrice(PRICE_LEVELS).lotSize(1)
-                .minQuantity(1).maxQuantity(1).minNotional(1).maxNotional(WEALTH).maxOpenOrders(10_000_000)));
-            send(client, accounts, (i) -> (exchange) -> exchange.createAccount(FIRST_ACCOUNT_ID + i, 0));
-            send(client, accounts, (i) -> (exchange) ->
-                exchange.deposit(FIRST_ACCOUNT_ID + i, QUOTE_ASSET_ID, WEALTH, "wealth"));
-            send(client, orders, (i) -> (exchange) -> exchange.newOrder(new OrderRequest()
-                .accountId(FIRST_ACCOUNT_ID + i % accounts).instrumentId(1 + marketOf(i)).side(Side.BUY)
-                .price(1 + i / markets % PRICE_LEVELS).quantity(1).clientOrderId(new UUID(0, i).toString())));
+            final MarketSetup setup = new MarketSetup(client);
+            setup.createAsset(QUOTE_ASSET_ID, 2, "USD");
+            for (int i = 0; i < markets; i++)
+            {
+                setup.createAsset(2 + i, 0, "A" + i);
+                setup.createInstrument(new InstrumentRequest()
+                    .instrumentId(1 + i).symbol("A" + i + "_USD").baseAssetId(2 + i).quoteAssetId(QUOTE_ASSET_ID)
+                    .priceScale(2).quantityScale(0).tickSize(1).minPrice(1).maxPrice(PRICE_LEVELS).lotSize(1)
+                    .minQuantity(1).maxQuantity(1).minNotional(1).maxNotional(WEALTH).maxOpenOrders(10_000_000));
+            }
+            inBatches(accounts, (first, size) -> setup.createAccounts(FIRST_ACCOUNT_ID + first, size));
+            inBatches(accounts, (first, size) -> setup.depositAll(size, (i) ->
+                new MarketSetup.Deposit(FIRST_ACCOUNT_ID + first + i, QUOTE_ASSET_ID, WEALTH, "wealth")));
+            inBatches(orders, (first, size) ->
+                client.applyAll("order", size, (i) -> (exchange) -> exchange.newOrder(order(first + i))));
             return client.send((exchange) -> exchange.queryBalances(FIRST_ACCOUNT_ID)).eventSeq();
         }
     }
@@ -177,14 +181,20 @@ final class CapacityBench implements Callable<Integer>
         return order % accounts % markets;
     }
 
-    private void send(
-        final BlockingClient client, final int count, final IntFunction<ToLongFunction<ExchangeClient>> command)
+    private OrderRequest order(final int index)
+    {
+        return new OrderRequest()
+            .accountId(FIRST_ACCOUNT_ID + index % accounts).instrumentId(1 + marketOf(index)).side(Side.BUY)
+            .price(1 + index / markets % PRICE_LEVELS).quantity(1).clientOrderId(new UUID(0, index).toString());
+    }
+
+    /** Calls the sender with the first index and the size of each batch, and prints the progress. */
+    private void inBatches(final int count, final BiConsumer<Integer, Integer> sender)
     {
         for (int first = 0; first < count; first += BATCH_COMMANDS)
         {
             final int end = Math.min(count, first + BATCH_COMMANDS);
-            final int applied = client.sendAll(IntStream.range(first, end).mapToObj(command).toList());
-            require(end - first == applied, "the cluster applied " + applied + " of commands " + first + " to " + end);
+            sender.accept(first, end - first);
             if (0 == end % PROGRESS_COMMANDS)
             {
                 spec.commandLine().getErr().printf(Locale.ROOT, "  %,d of %,d commands%n", end, count);
@@ -256,7 +266,7 @@ final class CapacityBench implements Callable<Integer>
             .mapToDouble((line) -> Double.parseDouble(line.substring(series.length()))).findFirst().orElse(0);
     }
 
-    private static HttpApi.Reply answer(final HttpApi.Reply reply)
+    private static GatewayApi.Reply answer(final GatewayApi.Reply reply)
     {
         require(200 == reply.code(), "unexpected gateway response: " + reply);
         return reply;

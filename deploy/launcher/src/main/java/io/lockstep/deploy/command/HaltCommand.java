@@ -1,8 +1,9 @@
 package io.lockstep.deploy.command;
 
-import io.lockstep.deploy.cluster.BlockingClient;
-import io.lockstep.deploy.cluster.Reply;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.Reply;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ public final class HaltCommand implements Callable<Integer>
     {
         final String user = System.getProperty("user.name").replaceAll("[^ -~]", "?");
         final String requestedBy = user.substring(0, Math.min(user.length(), 64));
-        try (BlockingClient client = new BlockingClient(instanceOption.instance(), "admin"))
+        try (BlockingClient client = ClusterClients.connect(instanceOption.instance(), "admin"))
         {
             final long sentNs = System.nanoTime();
             final Reply reply = client.send((exchange) ->

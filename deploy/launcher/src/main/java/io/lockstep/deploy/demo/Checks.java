@@ -1,8 +1,8 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.WaitReporter;
+import io.lockstep.tools.ToolException;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Objects;
@@ -61,7 +61,7 @@ public final class Checks
             broken = true;
             failed++;
             out.println("FAIL " + name + " could not be finished: " +
-                (ex instanceof CommandFailure ? ex.getMessage() : ex.toString()));
+                (ex instanceof ToolException ? ex.getMessage() : ex.toString()));
         }
         out.flush();
     }

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Reply;
+import io.lockstep.deploy.cluster.GatewayApi.Reply;
 import io.lockstep.deploy.parts.Json;
 
 import java.util.List;
@@ -68,7 +68,7 @@ final class ControlSteps
         ann.owns("100000.1995", "0", "999604.4999", "0");
         ann.places("400 ACCOUNT_NOT_ACTIVE", buy("0.1", "1900"));
         checks.equal("a withdrawal meanwhile", "400 ACCOUNT_NOT_ACTIVE",
-            market.transfer(false, "while-suspended", ann.accountId(), Market.USDT, "1").refusal());
+            market.transfer(false, "while-suspended", ann.accountId(), Market.USDT, "1").rejection());
         checks.equal("canTrade of 1003", false, market.account(ann.accountId()).get("canTrade"));
         market.administer("account-updates", "accountId", Long.toString(ann.accountId()), "accountStatus", "ACTIVE");
         checks.equal("canTrade of 1003 afterwards", true, market.account(ann.accountId()).get("canTrade"));
@@ -87,7 +87,7 @@ final class ControlSteps
         checks.equal("it leaves", 200, market.cashier("withdraw_settle",
             "request_id", "out-2", "user_id", cat.accountId()).code());
         checks.equal("and cannot come back", "400 WRONG_TRANSFER_STATE", market.cashier("withdraw_release",
-            "request_id", "out-2", "user_id", cat.accountId()).refusal());
+            "request_id", "out-2", "user_id", cat.accountId()).rejection());
         checks.equal("1005 gives 94.3 USDT to 1003", 200, market.cashier("transfer", "request_id", "gift",
             "user_id", cat.accountId(), "to_user_id", ann.accountId(), "asset", "USDT", "amount", "94.3").code());
         ann.owns("100000.1995", "0", "999698.7999", "0");

@@ -1,10 +1,11 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Key;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.tools.ApiKey;
 import java.util.TreeSet;
 
 /** The {@code demo} command's end-to-end scenario, on a dedicated instance that starts empty. Single-threaded. */
@@ -36,8 +37,8 @@ public final class Demo
         {
             return;
         }
-        final Market market = new Market(new HttpApi(settings.ports().gateway()),
-            Key.read(instance.apiKeyFile("ADMIN")), Key.read(instance.apiKeyFile("CASHIER")));
+        final Market market = new Market(new GatewayApi(settings.ports().gateway()),
+            ApiKey.read(instance.apiKeyFile("ADMIN")), ApiKey.read(instance.apiKeyFile("CASHIER")));
         final World world = new World(checks, instance, exchange, market);
         final TradingSteps trading = new TradingSteps(world);
         final OrderSteps orders = new OrderSteps(world);

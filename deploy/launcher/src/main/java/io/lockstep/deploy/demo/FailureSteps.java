@@ -1,6 +1,6 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.BlockingClient;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.NodeStatus;
@@ -10,6 +10,7 @@ import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.LogTail;
+import io.lockstep.tools.BlockingClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ final class FailureSteps
      */
     void killTheBridge()
     {
-        try (BlockingClient buyer = new BlockingClient(world.instance(), "trader-1002"))
+        try (BlockingClient buyer = ClusterClients.connect(world.instance(), "trader-1002"))
         {
             checks.equal("orders applied", ORDERS_AROUND_KILL,
                 buyer.sendAll(TradingSteps.passingBids("before-kill-", ORDERS_AROUND_KILL)));
@@ -82,7 +83,7 @@ final class FailureSteps
     void killTheLeader()
     {
         final long before = world.eventSeq();
-        try (BlockingClient buyer = new BlockingClient(world.instance(), "trader-1002"))
+        try (BlockingClient buyer = ClusterClients.connect(world.instance(), "trader-1002"))
         {
             killed = world.nodes().leader();
             if (NodeStatus.NO_LEADER == killed)

@@ -1,11 +1,12 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Key;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.StatusPage;
 import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.tools.ApiKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +17,15 @@ public record LocalSite(Instance instance, LocalExchange exchange) implements Si
     private static final String KEYSPACE = "trading";
 
     @Override
-    public HttpApi http()
+    public GatewayApi http()
     {
-        return new HttpApi(instance.settings().ports().gateway());
+        return new GatewayApi(instance.settings().ports().gateway());
     }
 
     @Override
-    public Key key(final String permission)
+    public ApiKey key(final String permission)
     {
-        return Key.read(instance.apiKeyFile(permission));
+        return ApiKey.read(instance.apiKeyFile(permission));
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Key;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.tools.ApiKey;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -22,15 +23,15 @@ import java.util.stream.Stream;
 public record Machines(URI gateway, List<String> processes, Path keys) implements Site
 {
     @Override
-    public HttpApi http()
+    public GatewayApi http()
     {
-        return new HttpApi(gateway);
+        return new GatewayApi(gateway);
     }
 
     @Override
-    public Key key(final String permission)
+    public ApiKey key(final String permission)
     {
-        return Key.read(keys.resolve("api-" + permission.toLowerCase(Locale.ROOT) + ".key"));
+        return ApiKey.read(keys.resolve("api-" + permission.toLowerCase(Locale.ROOT) + ".key"));
     }
 
     @Override

@@ -1,10 +1,11 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Key;
-import io.lockstep.deploy.demo.HttpApi.Reply;
+import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayApi.Reply;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.ApiKey;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,12 +38,12 @@ final class Market
 
     private static final Map<Integer, String> CODES = Map.of(BTC, "BTC", USDT, "USDT", ETH, "ETH");
 
-    private final HttpApi http;
-    private final Key admin;
-    private final Key cashier;
-    private final Map<Long, Key> traders = new LinkedHashMap<>();
+    private final GatewayApi http;
+    private final ApiKey admin;
+    private final ApiKey cashier;
+    private final Map<Long, ApiKey> traders = new LinkedHashMap<>();
 
-    Market(final HttpApi http, final Key admin, final Key cashier)
+    Market(final GatewayApi http, final ApiKey admin, final ApiKey cashier)
     {
         this.http = http;
         this.admin = admin;
@@ -54,12 +55,12 @@ final class Market
         return CODES.get(assetId);
     }
 
-    HttpApi http()
+    GatewayApi http()
     {
         return http;
     }
 
-    Key trader(final long accountId)
+    ApiKey trader(final long accountId)
     {
         return traders.get(accountId);
     }
@@ -78,7 +79,7 @@ final class Market
         {
             throw new CommandFailure("no API key for " + accountId + ": " + reply);
         }
-        traders.put(accountId, new Key(
+        traders.put(accountId, new ApiKey(
             String.valueOf(reply.json().get("apiKey")), String.valueOf(reply.json().get("secret"))));
     }
 

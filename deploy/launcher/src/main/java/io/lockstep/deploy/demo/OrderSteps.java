@@ -1,6 +1,6 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Reply;
+import io.lockstep.deploy.cluster.GatewayApi.Reply;
 import io.lockstep.deploy.parts.Json;
 
 import java.util.Map;
@@ -107,7 +107,7 @@ final class OrderSteps
         final Object second = Json.asObject(replaced.json().get("newOrderResponse")).get("orderId");
         final Reply tooMuch = replace(ben, second, "100000");
         checks.equal("a replacement that cannot be paid", "400 INSUFFICIENT_BALANCE NOT_ATTEMPTED",
-            tooMuch.refusal() + " " + Json.asObject(tooMuch.json().get("data")).get("cancelResult"));
+            tooMuch.rejection() + " " + Json.asObject(tooMuch.json().get("data")).get("cancelResult"));
         ben.hasOpen("SELL 0.3 at 2006");
 
         partlyFilled = ann.places("NEW 0",

@@ -1,16 +1,17 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Key;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.tools.ApiKey;
 import java.util.Map;
 
 /** The exchange under a smoke test, local or remote. Single-threaded. */
 public interface Site
 {
-    HttpApi http();
+    GatewayApi http();
 
     /** Returns an API key with this permission: ADMIN or CASHIER. */
-    Key key(String permission);
+    ApiKey key(String permission);
 
     /** Requests a status page from every process, and returns the responses by process name. */
     Map<String, StatusPage.Answer> pages(String path);

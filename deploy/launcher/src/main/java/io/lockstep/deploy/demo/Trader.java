@@ -1,6 +1,6 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.demo.HttpApi.Reply;
+import io.lockstep.deploy.cluster.GatewayApi.Reply;
 import io.lockstep.deploy.parts.Json;
 
 import java.math.BigDecimal;
@@ -95,7 +95,7 @@ record Trader(World world, long accountId)
     static String standing(final Reply reply)
     {
         return 200 == reply.code() ?
-            reply.json().get("status") + " " + plain(reply.json().get("executedQty")) : reply.refusal();
+            reply.json().get("status") + " " + plain(reply.json().get("executedQty")) : reply.rejection();
     }
 
     private static String[] with(final String[] parameters, final String name, final String value)

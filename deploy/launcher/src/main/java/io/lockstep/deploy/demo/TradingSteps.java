@@ -8,12 +8,14 @@ import static io.lockstep.deploy.demo.Market.USDT;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.OrderRequest;
-import io.lockstep.deploy.cluster.BlockingClient;
-import io.lockstep.deploy.cluster.Reply;
+import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,10 +91,10 @@ final class TradingSteps
         final String available)
     {
         final String what = (isDeposit ? "deposit of " : "withdrawal of ") + amount + " " + Market.code(asset);
-        final HttpApi.Reply first = market.transfer(isDeposit, requestId, account, asset, amount);
+        final GatewayApi.Reply first = market.transfer(isDeposit, requestId, account, asset, amount);
         checks.equal(what, "200 available " + available, first.code() + " available " + first.json().get("avail"));
         checks.equal(what + " was new", false, first.json().get("duplicate"));
-        final HttpApi.Reply second = market.transfer(isDeposit, requestId, account, asset, amount);
+        final GatewayApi.Reply second = market.transfer(isDeposit, requestId, account, asset, amount);
         checks.equal("same request id again", "200 available " + available,
             second.code() + " available " + second.json().get("avail"));
         checks.equal("and it was known", true, second.json().get("duplicate"));
@@ -100,12 +102,12 @@ final class TradingSteps
 
     void trade()
     {
-        final HttpApi.Reply sell = market.limit(SELLER, "sell-1", "SELL", "0.01", "50000");
+        final GatewayApi.Reply sell = market.limit(SELLER, "sell-1", "SELL", "0.01", "50000");
         sellOrderId = sell.json().get("orderId");
         checks.equal("SELL 0.01 at 50,000 by 1001", "NEW", sell.json().get("status"));
         world.balance(SELLER, BTC, 999_999_000_000L, 1_000_000);
 
-        final HttpApi.Reply buy = market.limit(BUYER, "buy-1", "BUY", "0.01", "50000");
+        final GatewayApi.Reply buy = market.limit(BUYER, "buy-1", "BUY", "0.01", "50000");
         buyOrderId = buy.json().get("orderId");
         checks.equal("BUY 0.01 at 50,000 by 1002", "FILLED", buy.json().get("status"));
         checks.equal("the SELL now", "FILLED", market.order(SELLER, sellOrderId).json().get("status"));
@@ -126,16 +128,16 @@ final class TradingSteps
 
     void restAndCancel()
     {
-        final HttpApi.Reply order = market.limit(BUYER, "buy-2", "BUY", "0.01", "40000");
+        final GatewayApi.Reply order = market.limit(BUYER, "buy-2", "BUY", "0.01", "40000");
         final Object orderId = order.json().get("orderId");
         checks.equal("BUY 0.01 at 40,000 by 1002 rests", "NEW", order.json().get("status"));
         world.balance(BUYER, USDT, 9_910_000_000_000L, 40_000_000_000L);
         final Object bids = market.http().open("/api/v3/depth", "symbol", Market.SYMBOL).json().get("bids");
         checks.equal("best bid", "[[40000.00, 0.010000]]", String.valueOf(bids));
 
-        checks.equal("cancel of another's order", "400 UNKNOWN_ORDER", market.cancel(SELLER, orderId).refusal());
+        checks.equal("cancel of another's order", "400 UNKNOWN_ORDER", market.cancel(SELLER, orderId).rejection());
         checks.equal("cancel of a filled order", "400 ORDER_ALREADY_CLOSED",
-            market.cancel(BUYER, buyOrderId).refusal());
+            market.cancel(BUYER, buyOrderId).rejection());
         checks.equal("it still rests", "NEW", market.order(BUYER, orderId).json().get("status"));
         checks.equal("cancel", "CANCELED", market.cancel(BUYER, orderId).json().get("status"));
         world.balance(BUYER, USDT, 9_950_000_000_000L, 0);
@@ -152,15 +154,15 @@ final class TradingSteps
     {
         final String before = world.agreedStateHash();
         checks.equal("withdrawal of too much over HTTP", INSUFFICIENT,
-            market.transfer(false, "withdraw-too-much", SELLER, BTC, "9000").refusal());
+            market.transfer(false, "withdraw-too-much", SELLER, BTC, "9000").rejection());
         checks.equal("order above the balance over HTTP", INSUFFICIENT,
-            market.limit(BUYER, "buy-too-much", "BUY", "10", "50000").refusal());
-        try (BlockingClient cashier = new BlockingClient(world.instance(), "admin"))
+            market.limit(BUYER, "buy-too-much", "BUY", "10", "50000").rejection());
+        try (BlockingClient cashier = ClusterClients.connect(world.instance(), "admin"))
         {
             checks.equal("withdrawal of too much over SBE", "INSUFFICIENT_BALANCE", cashier.send(
                 (client) -> client.withdraw(SELLER, BTC, 900_000_000_000L, "withdraw-too-much-sbe")).code());
         }
-        try (BlockingClient trader = new BlockingClient(world.instance(), "trader-1002"))
+        try (BlockingClient trader = ClusterClients.connect(world.instance(), "trader-1002"))
         {
             final OrderRequest order = sbeOrder("buy-too-much-sbe", Side.BUY, 10_000_000);
             checks.equal("order above the balance over SBE", "INSUFFICIENT_BALANCE",
@@ -185,7 +187,7 @@ final class TradingSteps
     /** Sells over HTTP, and buys over an SBE session that was opened before the leader was killed. */
     void tradeAgain(final BlockingClient buyer)
     {
-        final HttpApi.Reply sell = market.limitUntilAnswered(SELLER, "sell-2", "SELL", "0.01", "50000");
+        final GatewayApi.Reply sell = market.limitUntilAnswered(SELLER, "sell-2", "SELL", "0.01", "50000");
         checks.equal("SELL 0.01 at 50,000 by 1001 over HTTP", "NEW", sell.json().get("status"));
         final OrderRequest order = sbeOrder("buy-3", Side.BUY, 10_000);
         final Reply bought = buyer.send((client) -> client.newOrder(order));

@@ -1,11 +1,13 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.BlockingClient;
-import io.lockstep.deploy.cluster.Reply;
+import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.Reply;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -48,7 +50,7 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
     /** Checks the fee revenue, and that funds are conserved: all balances sum to deposits minus withdrawals. */
     void revenueAndConservation(final long revenueBtc, final long revenueUsdt, final long netBtc, final long netUsdt)
     {
-        try (BlockingClient client = new BlockingClient(instance, "gateway"))
+        try (BlockingClient client = ClusterClients.connect(instance, "gateway"))
         {
             final Map<Integer, Reply.Balance> revenue = clusterBalances(client, Market.REVENUE);
             checks.equal("revenue BTC", revenueBtc, total(revenue, Market.BTC));
@@ -117,7 +119,7 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
     static String agreedStateHash(
         final Checks checks, final Market market, final Supplier<Map<String, Map<String, Object>>> nodes)
     {
-        final HttpApi.Reply reply = market.administer("state-hash");
+        final GatewayApi.Reply reply = market.administer("state-hash");
         final String hash = String.valueOf(reply.json().get("stateHash"));
         final String logPosition = String.valueOf(reply.json().get("logPosition"));
         checks.equal("state hash command", 200, reply.code());

@@ -1,10 +1,12 @@
 package io.lockstep.deploy.process;
 
+import io.lockstep.tools.ToolException;
+
 /**
  * An expected failure of a command, printed without a stack trace and with exit code 1. The message tells the user what
  * failed and how to proceed.
  */
-public final class CommandFailure extends RuntimeException
+public final class CommandFailure extends ToolException
 {
     private static final long serialVersionUID = 1L;
 

@@ -3,8 +3,8 @@ package io.lockstep.deploy.chaos;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.tools.ToolException;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -243,7 +243,7 @@ public final class ClusterChaos
             final Discrepancies discrepancies = new ConsistencyChecker(instance, ClusterChaos::ignore).compare(history);
             return 0 == discrepancies.lost() ? "" : Long.toString(discrepancies.lost());
         }
-        catch (final CommandFailure ex)
+        catch (final ToolException ex)
         {
             return "some, because " + ex.getMessage();
         }

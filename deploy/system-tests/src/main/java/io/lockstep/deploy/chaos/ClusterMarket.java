@@ -1,12 +1,10 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.InstrumentRequest;
-import io.lockstep.deploy.cluster.BlockingClient;
-import io.lockstep.deploy.cluster.Reply;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.process.CommandFailure;
-import java.util.function.ToLongFunction;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.MarketSetup;
 
 /**
  * The reference data of a cluster chaos run: one instrument and three accounts. Buyer and seller never run out of
@@ -32,30 +30,22 @@ final class ClusterMarket
 
     static void create(final Instance instance)
     {
-        try (BlockingClient client = new BlockingClient(instance, "admin"))
+        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
         {
-            apply(client, (exchange) -> exchange.createAsset(BASE, 2 * SCALE, "BTC"));
-            apply(client, (exchange) -> exchange.createAsset(QUOTE, 2 * SCALE, "USDT"));
-            apply(client, (exchange) -> exchange.createInstrument(new InstrumentRequest()
+            final MarketSetup setup = new MarketSetup(client);
+            setup.createAsset(BASE, 2 * SCALE, "BTC");
+            setup.createAsset(QUOTE, 2 * SCALE, "USDT");
+            setup.createInstrument(new InstrumentRequest()
                 .instrumentId(INSTRUMENT).symbol("BTC_USDT").baseAssetId(BASE).quoteAssetId(QUOTE)
                 .priceScale(SCALE).quantityScale(SCALE).tickSize(1).minPrice(1).maxPrice(HIGHEST)
                 .lotSize(1).minQuantity(1).maxQuantity(HIGHEST).minNotional(1).maxNotional(WEALTH)
-                .maxOpenOrders((int)HIGHEST)));
+                .maxOpenOrders((int)HIGHEST));
             for (final long account : new long[]{SELLER, BUYER, POOR})
             {
-                apply(client, (exchange) -> exchange.createAccount(account, 0));
+                setup.createAccount(account);
             }
-            apply(client, (exchange) -> exchange.deposit(SELLER, BASE, WEALTH, "wealth"));
-            apply(client, (exchange) -> exchange.deposit(BUYER, QUOTE, WEALTH, "wealth"));
-        }
-    }
-
-    private static void apply(final BlockingClient client, final ToLongFunction<ExchangeClient> command)
-    {
-        final Reply reply = client.send(command);
-        if (!reply.applied())
-        {
-            throw new CommandFailure("cannot create the market: " + reply.code());
+            setup.deposit(new MarketSetup.Deposit(SELLER, BASE, WEALTH, "wealth"));
+            setup.deposit(new MarketSetup.Deposit(BUYER, QUOTE, WEALTH, "wealth"));
         }
     }
 }

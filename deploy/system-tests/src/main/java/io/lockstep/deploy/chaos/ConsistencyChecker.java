@@ -2,12 +2,13 @@ package io.lockstep.deploy.chaos;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.deploy.cluster.BlockingClient;
-import io.lockstep.deploy.cluster.Reply;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.Reply;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +69,7 @@ final class ConsistencyChecker
     private long agreedEventSeq()
     {
         final Reply reply;
-        try (BlockingClient client = new BlockingClient(instance, "admin"))
+        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
         {
             reply = client.send(ExchangeClient::requestStateHash);
         }

@@ -1,10 +1,11 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.deploy.demo.HttpApi;
+import io.lockstep.deploy.cluster.GatewayApi;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.ApiKey;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ final class Clients implements AutoCloseable
     private static final int WAITING_WITHDRAWALS = 3;
 
     private final History history;
-    private final Map<Long, HttpApi.Key> keys = new ConcurrentHashMap<>();
+    private final Map<Long, ApiKey> keys = new ConcurrentHashMap<>();
     private final List<Scenarios> scenarios = new ArrayList<>();
     private final List<WebSocketTransport> sockets = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -47,12 +48,12 @@ final class Clients implements AutoCloseable
     {
         this.history = history;
         final PortLayout ports = instance.settings().ports();
-        final HttpApi.Key admin = HttpApi.Key.read(instance.apiKeyFile("ADMIN"));
-        final HttpApi.Key cashier = HttpApi.Key.read(instance.apiKeyFile("CASHIER"));
+        final ApiKey admin = ApiKey.read(instance.apiKeyFile("ADMIN"));
+        final ApiKey cashier = ApiKey.read(instance.apiKeyFile("CASHIER"));
         final Set<Long> binanceAccounts = new HashSet<>();
         for (int i = 0; i < Markets.CLIENTS; i++)
         {
-            if (createKey(new HttpApi(ports.gateway()), admin, markets.accountId(i), 1 == i % 2))
+            if (createKey(new GatewayApi(ports.gateway()), admin, markets.accountId(i), 1 == i % 2))
             {
                 binanceAccounts.add(markets.accountId(i));
             }
@@ -79,21 +80,21 @@ final class Clients implements AutoCloseable
      * Returns true if the key has Binance's client order id rule. An older gateway lacks the rule, and the key then
      * gets the default.
      */
-    private boolean createKey(final HttpApi api, final HttpApi.Key admin, final long accountId, final boolean isBinance)
+    private boolean createKey(final GatewayApi api, final ApiKey admin, final long accountId, final boolean isBinance)
     {
         final List<String> query = new ArrayList<>(List.of("accountId", "" + accountId, "permissions", "READ,TRADE"));
         query.addAll(isBinance ? List.of("clientOrderIdRule", "BINANCE") : List.of());
-        final AtomicReference<HttpApi.Reply> reply = new AtomicReference<>();
+        final AtomicReference<GatewayApi.Reply> reply = new AtomicReference<>();
         // Retry: the gateway's read model may not contain the account yet.
         Await.until(Transport.TIMEOUT_MS, () ->
         {
             reply.set(api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new)));
-            return 200 == reply.get().code() || "400 -1104".equals(reply.get().refusal());
+            return 200 == reply.get().code() || "400 -1104".equals(reply.get().rejection());
         });
         final Map<String, Object> json = reply.get().json();
         if (200 == reply.get().code())
         {
-            keys.put(accountId, new HttpApi.Key(json.get("apiKey").toString(), json.get("secret").toString()));
+            keys.put(accountId, new ApiKey(json.get("apiKey").toString(), json.get("secret").toString()));
             return isBinance;
         }
         if (!isBinance)

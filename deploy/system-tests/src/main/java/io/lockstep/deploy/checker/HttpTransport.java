@@ -1,7 +1,8 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.parts.Json;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.RequestSigner;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -30,13 +31,13 @@ final class HttpTransport implements Transport, AutoCloseable
     }
 
     private final int port;
-    private final Function<Request, HttpApi.Key> keys;
+    private final Function<Request, ApiKey> keys;
     private final History history;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
 
-    HttpTransport(final int port, final Function<Request, HttpApi.Key> keys, final History history)
+    HttpTransport(final int port, final Function<Request, ApiKey> keys, final History history)
     {
         this.port = port;
         this.keys = keys;
@@ -51,10 +52,10 @@ final class HttpTransport implements Transport, AutoCloseable
 
     private void exchange(final Request request, final AnswerHandler handler)
     {
-        final HttpApi.Key key = keys.apply(request);
+        final ApiKey key = keys.apply(request);
         final GatewayCall call = GatewayCall.of(request);
         final String query = call.query((value) -> URLEncoder.encode(value, StandardCharsets.UTF_8));
-        final String text = call.httpMethod() + ' ' + call.path() + '?' + query + "&signature=" + key.sign(query) +
+        final String text = call.httpMethod() + ' ' + call.path() + '?' + new RequestSigner(key).sign(query) +
             " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\nX-MBX-APIKEY: " + key.name() + "\r\n\r\n";
         Connection connection = idle.poll();
         try

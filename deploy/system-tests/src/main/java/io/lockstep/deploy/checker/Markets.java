@@ -1,14 +1,11 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.InstrumentRequest;
-import io.lockstep.deploy.cluster.BlockingClient;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.process.CommandFailure;
-import java.util.ArrayList;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.MarketSetup;
 import java.util.List;
-import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 
 /**
  * The assets, markets and accounts of one seed. All scales are 0 and ticks and lots are 1, so numbers are identical in
@@ -68,26 +65,19 @@ record Markets(int round)
 
     void create(final Instance instance)
     {
-        final List<ToLongFunction<ExchangeClient>> commands = new ArrayList<>();
-        for (final String code : ASSET_CODES)
+        try (BlockingClient admin = ClusterClients.connect(instance, "admin"))
         {
-            commands.add((admin) -> admin.createAsset(assetId(code), 0, code));
-        }
-        IntStream.range(shared(), shared() + MARKETS).forEach((id) -> commands.add((admin) -> admin.createInstrument(
-            new InstrumentRequest().instrumentId(id).symbol(symbol(id))
-                .baseAssetId(scarce() == id ? SCARCE : BASE).quoteAssetId(QUOTE).priceScale(0).quantityScale(0)
-                .tickSize(1).minPrice(1).maxPrice(HIGHEST).lotSize(1).minQuantity(1).maxQuantity(HIGHEST)
-                .minNotional(1).maxNotional(HIGHEST * HIGHEST).maxOpenOrders((int)HIGHEST)
-                .makerFeePpm(1_000).takerFeePpm(2_000))));
-        IntStream.range(0, CLIENTS).forEach((i) -> commands.add((admin) -> admin.createAccount(accountId(i), 0)));
-        try (BlockingClient admin = new BlockingClient(instance, "admin"))
-        {
-            final int applied = admin.sendAll(commands);
-            if (applied != commands.size())
+            final MarketSetup setup = new MarketSetup(admin);
+            ASSET_CODES.forEach((code) -> setup.createAsset(assetId(code), 0, code));
+            for (int id = shared(); id < shared() + MARKETS; id++)
             {
-                throw new CommandFailure(
-                    "the markets cannot be made: " + applied + " of " + commands.size() + " commands were applied");
+                setup.createInstrument(new InstrumentRequest().instrumentId(id).symbol(symbol(id))
+                    .baseAssetId(scarce() == id ? SCARCE : BASE).quoteAssetId(QUOTE).priceScale(0).quantityScale(0)
+                    .tickSize(1).minPrice(1).maxPrice(HIGHEST).lotSize(1).minQuantity(1).maxQuantity(HIGHEST)
+                    .minNotional(1).maxNotional(HIGHEST * HIGHEST).maxOpenOrders((int)HIGHEST)
+                    .makerFeePpm(1_000).takerFeePpm(2_000));
             }
+            setup.createAccounts(accountId(0), CLIENTS);
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.RequestSigner;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -31,14 +32,14 @@ final class WebSocketTransport implements Transport
     private final HttpClient client;
     private final URI address;
     private final long accountId;
-    private final HttpApi.Key key;
+    private final ApiKey key;
     private final History history;
     private final boolean readsStream;
     private volatile Session session;
     private long lastId = SUBSCRIPTION_ID;
 
     WebSocketTransport(
-        final HttpClient client, final int port, final long accountId, final HttpApi.Key key, final History history,
+        final HttpClient client, final int port, final long accountId, final ApiKey key, final History history,
         final boolean readsStream)
     {
         this.readsStream = readsStream;
@@ -134,7 +135,7 @@ final class WebSocketTransport implements Transport
         void send(final long id, final GatewayCall call)
         {
             call.parameters().put("apiKey", key.name());
-            call.parameters().put("signature", key.sign(call.query(UnaryOperator.identity())));
+            call.parameters().put("signature", new RequestSigner(key).signature(call.query(UnaryOperator.identity())));
             final String text = "{\"id\":" + id + ",\"method\":\"" + call.webSocketMethod() + "\",\"params\":" +
                 GatewayCall.json(call.parameters()) + '}';
             if (isBroken || socket.sendText(text, true).orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)

@@ -4,8 +4,9 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
-import io.lockstep.deploy.cluster.BlockingClient;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.tools.BlockingClient;
 import org.agrona.CloseHelper;
 
 import java.lang.reflect.Proxy;
@@ -93,7 +94,7 @@ final class Clients implements AutoCloseable
             setup.add((client) -> client.createAsset(asset, 2, "COIN" + asset));
             setup.add((client) -> client.deposit(RICH_ACCOUNT, asset, 1, "gift-" + asset));
         }
-        try (BlockingClient admin = new BlockingClient(instance, Instance.GATEWAY))
+        try (BlockingClient admin = ClusterClients.connect(instance, Instance.GATEWAY))
         {
             assertEquals(setup.size(), admin.sendAll(setup), "commands that were applied");
         }

@@ -1,9 +1,8 @@
 package io.lockstep.benchmarks.load;
 
-import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.PropertiesText;
-import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.TextFile;
+import io.lockstep.tools.ApiKey;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,45 +11,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 
-/**
- * A key of the gateway. Immutable.
- *
- * @param key    sent with each request.
- * @param secret that signs it.
- */
-record ApiKey(String key, String secret)
+/** Reads the gateway's API key file, so that a load can reuse the keys of an earlier run. */
+final class TraderKeys
 {
     private static final String PREFIX = "key.";
     private static final String SECRET = ".secret";
 
-    /**
-     * @param file of one line {@code key:secret}.
-     * @return the key.
-     */
-    static ApiKey read(final Path file)
+    private TraderKeys()
     {
-        try
-        {
-            final KeyLine line = KeyLine.read(file);
-            return new ApiKey(line.name(), line.secret());
-        }
-        catch (final SettingsException ex)
-        {
-            throw new SetupFailure(ex.getMessage());
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException("API key file cannot be read: " + file, ex);
-        }
     }
 
-    /**
-     * Read the gateway's own key file for keys that may trade.
-     *
-     * @param file in the gateway's format.
-     * @return one key an account, by account id.
-     */
-    static Map<Long, ApiKey> traders(final Path file)
+    /** Returns one key with the permission TRADE per account, by account id. */
+    static Map<Long, ApiKey> read(final Path file)
     {
         final Properties properties = new Properties();
         try
@@ -76,11 +48,5 @@ record ApiKey(String key, String secret)
             }
         }
         return traders;
-    }
-
-    @Override
-    public String toString()
-    {
-        return "ApiKey{key=" + key + '}';
     }
 }

@@ -1,8 +1,11 @@
 package io.lockstep.market;
 
-import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.InstrumentRequest;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.tools.MarketSetup;
+import io.lockstep.tools.NotAppliedException;
+import io.lockstep.tools.Reply;
+import io.lockstep.tools.ToolException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,20 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /**
  * Creates the assets, markets, accounts and funds that the live market lacks. Existing ones stay unchanged, and a
  * market that another client created is traded under its own rules. Single-threaded.
  */
-final class MarketSetup
+final class MarketProvisioner
 {
-    private static final Logger LOGGER = LoggerFactory.getLogger(MarketSetup.class);
-    private static final int FEE_GROUP = 0;
+    private static final Logger LOGGER = LoggerFactory.getLogger(MarketProvisioner.class);
     /** The highest instrument id, and so the least likely to be taken. */
     private static final int PROBE_INSTRUMENT_ID = 4_096;
 
     private final ExchangeSession session;
+    private final MarketSetup setup;
     private final Supplier<Catalogue> catalogueReader;
     private final Map<Coin, Asset> assets = new EnumMap<>(Coin.class);
     private Catalogue catalogue;
@@ -33,9 +35,10 @@ final class MarketSetup
     /**
      * @param catalogueReader reads the existing reference data. It is called at most once, and never on a new exchange.
      */
-    MarketSetup(final ExchangeSession session, final Supplier<Catalogue> catalogueReader)
+    MarketProvisioner(final ExchangeSession session, final Supplier<Catalogue> catalogueReader)
     {
         this.session = session;
+        this.setup = session.setup();
         this.catalogueReader = catalogueReader;
     }
 
@@ -43,7 +46,7 @@ final class MarketSetup
      * Creates the assets and markets, and returns the markets that can be traded.
      *
      * @param listed symbols that the gateway already lists.
-     * @throws MarketException if no market can be traded.
+     * @throws ToolException if no market can be traded.
      */
     List<Market> createMarkets(final Set<String> listed)
     {
@@ -54,7 +57,7 @@ final class MarketSetup
             final Market market = create(wanted, listed.contains(wanted.httpSymbol()));
             if (null == market)
             {
-                LOGGER.warn("{} is left out: the exchange has one that trades other assets", wanted.httpSymbol());
+                LOGGER.warn("skipping {}: an instrument with other assets has this symbol", wanted.httpSymbol());
             }
             else
             {
@@ -63,7 +66,7 @@ final class MarketSetup
         }
         if (markets.isEmpty())
         {
-            throw new MarketException("every market that could be made is there already and trades other assets");
+            throw new ToolException("no market to trade: every symbol is taken by an instrument with other assets");
         }
         return markets;
     }
@@ -84,13 +87,12 @@ final class MarketSetup
         {
             return other;
         }
-        throw new MarketException("asset " + other + " is refused, though its name and id are free");
+        throw new ToolException("asset " + other + " rejected with ALREADY_EXISTS, though its code and id are free");
     }
 
     private boolean isCreated(final Asset asset)
     {
-        return isCreated("asset " + asset.coin(), (exchange) ->
-            exchange.createAsset(asset.assetId(), asset.scale(), asset.coin().name()));
+        return isCreated(() -> setup.createAsset(asset.assetId(), asset.scale(), asset.coin().name()));
     }
 
     private Market create(final Market wanted, final boolean isListed)
@@ -112,8 +114,7 @@ final class MarketSetup
 
     private boolean isCreated(final Market market, final int baseAssetId, final int quoteAssetId)
     {
-        return isCreated("instrument " + market.httpSymbol(), (exchange) ->
-            exchange.createInstrument(market.request(baseAssetId, quoteAssetId)));
+        return isCreated(() -> setup.createInstrument(market.request(baseAssetId, quoteAssetId)));
     }
 
     /**
@@ -130,20 +131,29 @@ final class MarketSetup
         return RejectCode.INVALID_REFERENCE_DATA == session.ask((exchange) -> exchange.createInstrument(impossible));
     }
 
-    private boolean isCreated(final String what, final ToLongFunction<ExchangeClient> command)
+    /** Runs a set-up step, retrying until the cluster has had its Genesis. Returns false on ALREADY_EXISTS. */
+    private boolean isCreated(final Runnable step)
     {
-        RejectCode code = session.ask(command);
-        while (RejectCode.NOT_INITIALISED == code)
+        while (true)
         {
-            session.pause();
-            code = session.ask(command);
+            try
+            {
+                step.run();
+                return true;
+            }
+            catch (final NotAppliedException ex)
+            {
+                if (RejectCode.ALREADY_EXISTS == ex.rejectCode())
+                {
+                    return false;
+                }
+                if (RejectCode.NOT_INITIALISED != ex.rejectCode())
+                {
+                    throw ex;
+                }
+                session.pause();
+            }
         }
-        if (RejectCode.ALREADY_EXISTS == code)
-        {
-            return false;
-        }
-        requireApplied(what, code);
-        return true;
     }
 
     private Catalogue catalogue()
@@ -162,7 +172,7 @@ final class MarketSetup
         for (final Accounts.Person person : Accounts.PEOPLE)
         {
             createAccount(person.accountId());
-            final Map<Integer, ExchangeSession.Balance> balances = session.balances(person.accountId());
+            final Map<Integer, Reply.Balance> balances = session.balances(person.accountId());
             for (final Asset asset : assets.values())
             {
                 if (!balances.containsKey(asset.assetId()))
@@ -175,12 +185,8 @@ final class MarketSetup
 
     private void createAccount(final long accountId)
     {
-        final RejectCode code = session.ask((exchange) -> exchange.createAccount(accountId, FEE_GROUP));
         // ALREADY_EXISTS means that the account has another fee group. It can still trade.
-        if (RejectCode.ALREADY_EXISTS != code)
-        {
-            requireApplied("account " + accountId, code);
-        }
+        isCreated(() -> setup.createAccount(accountId));
     }
 
     /**
@@ -194,11 +200,10 @@ final class MarketSetup
         long changes = 0;
         for (final long accountId : Accounts.HOUSE)
         {
-            final Map<Integer, ExchangeSession.Balance> balances = session.balances(accountId);
+            final Map<Integer, Reply.Balance> balances = session.balances(accountId);
             for (final Asset asset : assets.values())
             {
-                final ExchangeSession.Balance balance =
-                    balances.getOrDefault(asset.assetId(), ExchangeSession.Balance.NONE);
+                final Reply.Balance balance = balances.getOrDefault(asset.assetId(), Reply.Balance.NONE);
                 final long owned = balance.available() + balance.held();
                 final long full = asset.amount(asset.coin().houseCoins());
                 changes += balance.version();
@@ -216,19 +221,13 @@ final class MarketSetup
     private void deposit(final long accountId, final Asset asset, final long amount, final long version)
     {
         final String transferId = "market-" + asset.coin() + "-" + version;
-        final RejectCode code = session.ask((exchange) ->
-            exchange.deposit(accountId, asset.assetId(), amount, transferId));
-        if (RejectCode.NONE != code)
+        try
         {
-            LOGGER.warn("deposit of {} to account {} is refused: {}", asset.coin(), accountId, code);
+            setup.deposit(new MarketSetup.Deposit(accountId, asset.assetId(), amount, transferId));
         }
-    }
-
-    private static void requireApplied(final String what, final RejectCode code)
-    {
-        if (RejectCode.NONE != code)
+        catch (final NotAppliedException ex)
         {
-            throw new MarketException(what + " is refused: " + code);
+            LOGGER.warn("deposit of {} to account {} rejected: {}", asset.coin(), accountId, ex.rejectCode());
         }
     }
 }

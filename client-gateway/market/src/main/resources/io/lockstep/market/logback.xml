@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- One JSON object a line to standard output; the thread that trades never waits for it. -->
+<!-- One JSON object per line on standard output, asynchronously, so that the trading thread never blocks. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">

@@ -1,11 +1,11 @@
-package io.lockstep.deploy.demo;
+package io.lockstep.deploy.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.lockstep.deploy.demo.HttpApi.Key;
-import io.lockstep.deploy.demo.HttpApi.Reply;
+import io.lockstep.deploy.cluster.GatewayApi.Reply;
+import io.lockstep.tools.ApiKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,9 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class HttpApiTest
+class GatewayApiTest
 {
-    private static final Key KEY = new Key("name", "secret");
+    private static final ApiKey KEY = new ApiKey("name", "secret");
 
     private HttpServer server;
     private volatile String query;
@@ -55,7 +55,7 @@ class HttpApiTest
     @Test
     void shouldSignQueryAndBodyAsTheyAreSent() throws GeneralSecurityException
     {
-        final HttpApi http = new HttpApi(server.getAddress().getPort());
+        final GatewayApi http = new GatewayApi(server.getAddress().getPort());
         http.signed(KEY, "POST", "/api/v3/order", "symbol", "BTC_USDT", "newClientOrderId", "a/b");
         assertEquals("name", apiKey);
         assertTrue(query.startsWith("symbol=BTC_USDT&newClientOrderId=a%2Fb&recvWindow=60000&timestamp="), query);
@@ -76,16 +76,16 @@ class HttpApiTest
     }
 
     @Test
-    void shouldTellARefusalByStatusAndRejectCode()
+    void shouldDescribeARejectByStatusAndCode()
     {
-        final Reply reply = new HttpApi(server.getAddress().getPort()).open("/");
-        assertEquals("400 INSUFFICIENT_BALANCE", reply.refusal());
+        final Reply reply = new GatewayApi(server.getAddress().getPort()).open("/");
+        assertEquals("400 INSUFFICIENT_BALANCE", reply.rejection());
     }
 
     @Test
-    void shouldTellWhenNobodyAnswers()
+    void shouldReportAConnectionFailureAsStatusZero()
     {
         server.stop(0);
-        assertEquals(0, new HttpApi(server.getAddress().getPort()).open("/").code());
+        assertEquals(0, new GatewayApi(server.getAddress().getPort()).open("/").code());
     }
 }

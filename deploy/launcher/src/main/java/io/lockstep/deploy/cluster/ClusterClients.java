@@ -1,0 +1,63 @@
+package io.lockstep.deploy.cluster;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.lockstep.client.ExchangeClient;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.BlockingClient;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+
+/** Opens blocking SBE sessions with an instance's cluster, each on its own embedded media driver. */
+public final class ClusterClients
+{
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private ClusterClients()
+    {
+    }
+
+    /**
+     * Connects with the key of a principal.
+     *
+     * @throws CommandFailure if no session can be opened.
+     */
+    public static BlockingClient connect(final Instance instance, final String principal)
+    {
+        // Named after the instance, so that stopping the instance also removes the directory of a killed tool.
+        final Path aeronDir = instance.aeronDir("tool-" + principal + "-" + ProcessHandle.current().pid());
+        MediaDriver startedDriver = null;
+        try
+        {
+            final MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
+                .aeronDirectoryName(aeronDir.toString())
+                .threadingMode(ThreadingMode.SHARED)
+                .dirDeleteOnStart(true)
+                .dirDeleteOnShutdown(true));
+            startedDriver = driver;
+            final ExchangeClient.Context context = new ExchangeClient.Context()
+                .ingressEndpoints(instance.settings().ports().clusterIngress())
+                .egressChannel("aeron:udp?endpoint=" + instance.settings().ports().clientHost() + ":0|term-length=1m")
+                .aeronDirectoryName(aeronDir.toString())
+                .keyFile(instance.clusterKeyFile(principal))
+                .connectTimeoutNs(TIMEOUT_NS)
+                .replyTimeoutNs(TIMEOUT_NS);
+            return new BlockingClient(context,
+                new BlockingClient.Options().sendTimeoutNs(TIMEOUT_NS).alsoClose(() -> stop(driver, aeronDir)));
+        }
+        catch (final RuntimeException ex)
+        {
+            stop(startedDriver, aeronDir);
+            throw new CommandFailure("no session with the cluster as " + principal + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private static void stop(final MediaDriver driver, final Path aeronDir)
+    {
+        CloseHelper.quietClose(driver);
+        DirectoryTree.delete(aeronDir);
+    }
+}
