@@ -107,7 +107,7 @@ public final class TradingCore
     {
         if (RejectCode.NONE != outcome.code() || outcome.isDuplicate())
         {
-            throw new IllegalStateException("refused: " + outcome.code());
+            throw new IllegalStateException("command rejected or duplicate: " + outcome.code());
         }
         afterCommand.run();
     }

@@ -32,8 +32,8 @@ import java.util.function.ToDoubleFunction;
     name = "bench cluster",
     sortOptions = false,
     description = {
-        "Measure three nodes of the exchange beside three of Aeron Cluster with a service that only echoes.",
-        "They take turns on this machine, without gateway and stores, in a folder and on ports of their own."})
+        "Compare three exchange nodes with three Aeron Cluster nodes whose service only echoes.",
+        "The rounds are interleaved on this machine, without gateway and stores, in a temporary directory."})
 public final class ClusterBench implements Callable<Integer>
 {
     /** A load level: closed loop with {@code inFlight} orders, or open loop at {@code ratePerSecond}. */
@@ -65,27 +65,27 @@ public final class ClusterBench implements Callable<Integer>
     private static final double MICRO_NS = 1_000;
 
     @Option(names = "--profile", defaultValue = "fast", paramLabel = "fast|durable",
-        description = "Of the nodes (default: ${DEFAULT-VALUE}).")
+        description = "Durability profile of the nodes (default: ${DEFAULT-VALUE}).")
     private String profile;
 
     @Option(names = "--idle", defaultValue = "yield", paramLabel = "backoff|park|yield|spin",
-        description = "What their threads do without work (default: ${DEFAULT-VALUE}).")
+        description = "Idle strategy of the nodes (default: ${DEFAULT-VALUE}).")
     private String idle;
 
     @Option(names = "--datagram", defaultValue = "8192", paramLabel = "BYTES",
-        description = "Greatest datagram (default: ${DEFAULT-VALUE}).")
+        description = "Maximum datagram size (MTU) (default: ${DEFAULT-VALUE}).")
     private int datagramBytes;
 
     @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
-        description = "Turns of each; the table has their medians (default: ${DEFAULT-VALUE}).")
+        description = "Rounds per cluster; the table shows the medians (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--warm-up", defaultValue = "15", paramLabel = "S",
-        description = "Before each turn, in seconds (default: ${DEFAULT-VALUE}).")
+        description = "Warm-up before each round, in seconds (default: ${DEFAULT-VALUE}).")
     private long warmUpS;
 
     @Option(names = "--duration", defaultValue = "5", paramLabel = "S",
-        description = "Of each measurement, in seconds (default: ${DEFAULT-VALUE}).")
+        description = "Duration of each measurement, in seconds (default: ${DEFAULT-VALUE}).")
     private long durationS;
 
     @Option(names = "--plot", paramLabel = "FILE",

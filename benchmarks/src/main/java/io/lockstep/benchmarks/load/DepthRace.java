@@ -58,7 +58,7 @@ final class DepthRace implements AutoCloseable
         if (null == port)
         {
             close();
-            throw new ToolException("the bare server does not start");
+            throw new ToolException("the bare server failed to start");
         }
         bare = new InetSocketAddress(gateway.getAddress(), Integer.parseInt(port));
     }

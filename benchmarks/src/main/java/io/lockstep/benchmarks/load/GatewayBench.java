@@ -27,11 +27,11 @@ import java.util.concurrent.TimeUnit;
     name = "bench gateway",
     sortOptions = false,
     description = {
-        "Measure the gateway: GET depth beside a bare Netty server, orders over HTTP and WebSocket beside SBE, and " +
-        "trades told to many readers, in turns. Then compare all balances with the exchange's own."},
+        "Measure the gateway in interleaved rounds: GET depth against a bare Netty server, orders over HTTP and " +
+        "WebSocket against SBE, and trade fan-out to many subscribers. Then compare all balances with the cluster's."},
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:all was answered, and the balances agree", "1:not so, or it could not be done",
-        "2:an option is wrong"})
+    exitCodeList = {"0:all requests were answered, and the balances agree", "1:the run is void or failed",
+        "2:usage error"})
 public final class GatewayBench implements Callable<Integer>
 {
     /** Overrides the load client's defaults, so that the benchmark ends within a few minutes on two cores. */
@@ -43,16 +43,16 @@ public final class GatewayBench implements Callable<Integer>
     private final LoadOptions options = new LoadOptions();
 
     @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
-        description = "Turns of each (default: ${DEFAULT-VALUE}).")
+        description = "Rounds of each measurement (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--event-loops", defaultValue = "1", paramLabel = "N",
-        description = "Threads of the bare server: as many as the gateway's http.event.loops " +
+        description = "Event loops of the bare server; set it to the gateway's http.event.loops " +
         "(default: ${DEFAULT-VALUE}).")
     private int eventLoops;
 
     @Option(names = "--read-rate", defaultValue = "100", paramLabel = "N",
-        description = "New orders a second while the readers read; 40 of a hundred trade " +
+        description = "New orders per second in the fan-out measurement; 100 orders make 40 trades " +
         "(default: ${DEFAULT-VALUE}).")
     private long readRate;
 

@@ -48,7 +48,7 @@ final class HttpConnection implements AutoCloseable
     {
         if (isWaiting)
         {
-            throw new IllegalStateException("a request is out");
+            throw new IllegalStateException("a request is already in flight");
         }
         if (null != channel && (isOld() || isClosedByServer()))
         {

@@ -64,7 +64,7 @@ final class HttpResponseReader
         }
         if (length > bodyStart + bodyLength)
         {
-            throw new IOException("more came than the response's length");
+            throw new IOException("response is longer than its Content-Length");
         }
         return length == bodyStart + bodyLength;
     }

@@ -29,10 +29,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
     name = "bench isolation",
     sortOptions = false,
     description = {
-        "Measure one user's orders alone, beside a flood of bad requests, and beside that flood and orders with " +
-        "very many fills whose owner reads the account stream, interleaved."},
+        "Measure one user's order latency in interleaved rounds: alone, during a flood of bad requests, and during " +
+        "that flood plus orders with very many fills whose owner reads the account stream."},
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:all was answered", "1:not so, or it could not be done", "2:an option is wrong"})
+    exitCodeList = {"0:all requests were answered", "1:the run is void or failed", "2:usage error"})
 public final class IsolationBench implements Callable<Integer>
 {
     private static final Map<String, String> DEFAULTS = Map.of(
@@ -45,7 +45,7 @@ public final class IsolationBench implements Callable<Integer>
     private final LoadOptions options = new LoadOptions();
 
     @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
-        description = "Turns of each (default: ${DEFAULT-VALUE}).")
+        description = "Rounds of each scenario (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--fills", defaultValue = "80000", paramLabel = "N",

@@ -22,10 +22,10 @@ import java.util.concurrent.Callable;
     name = "load",
     sortOptions = false,
     description = {
-        "Send orders at a fixed rate, whatever the exchange does, and time the answers from when each order was due.",
-        "Prints lines of name=value. A run in which anything was lost or not answered is void."},
+        "Send orders at a fixed rate (open loop), and measure latency from each order's scheduled time.",
+        "Prints name=value lines. A run is void if any command was lost or not answered."},
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:the run is valid", "1:the run is void, or could not be done", "2:an option is wrong"})
+    exitCodeList = {"0:the run is valid", "1:the run is void or failed", "2:usage error"})
 public final class LoadClient implements Callable<Integer>
 {
     private static final int VALID = 0;

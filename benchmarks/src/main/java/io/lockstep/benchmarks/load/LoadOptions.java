@@ -46,11 +46,11 @@ final class LoadOptions
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
 
     @Option(names = "--transport", defaultValue = "sbe", paramLabel = "sbe|http|ws",
-        description = "Way to the exchange (default: ${DEFAULT-VALUE}).")
+        description = "Protocol for the orders (default: ${DEFAULT-VALUE}).")
     Transport transport;
 
     @Option(names = "--rate", defaultValue = "1000", paramLabel = "N",
-        description = "New orders a second; cancels come on top (default: ${DEFAULT-VALUE}).")
+        description = "New orders per second, not counting cancels (default: ${DEFAULT-VALUE}).")
     long rate;
 
     @Option(names = "--duration", defaultValue = "60", paramLabel = "S",
@@ -58,7 +58,7 @@ final class LoadOptions
     long durationS;
 
     @Option(names = "--warm-up", defaultValue = "10", paramLabel = "S",
-        description = "Time before it, in seconds: sent and answered, not measured (default: ${DEFAULT-VALUE}).")
+        description = "Unmeasured load before the measured time, in seconds (default: ${DEFAULT-VALUE}).")
     long warmUpS;
 
     @Option(names = "--accounts", paramLabel = "N",
@@ -66,34 +66,34 @@ final class LoadOptions
     Integer accounts;
 
     @Option(names = "--first-account", defaultValue = "400001", paramLabel = "ID",
-        description = "Id of the first of them (default: ${DEFAULT-VALUE}).")
+        description = "Id of the first account (default: ${DEFAULT-VALUE}).")
     long firstAccountId;
 
     @Option(names = "--rest-percent", defaultValue = "20", paramLabel = "N",
-        description = "Orders of a hundred that rest and are cancelled; the others are pairs of a sell and a buy that" +
-        " meet (default: ${DEFAULT-VALUE}).")
+        description = "Percentage of orders that rest and are cancelled; the others are matching sell and buy pairs " +
+            "(default: ${DEFAULT-VALUE}).")
     int restPercent;
 
     @Option(names = "--cancel-after", defaultValue = "100", paramLabel = "MS",
-        description = "From a resting order being due to its cancel being due (default: ${DEFAULT-VALUE}).")
+        description = "Delay from a resting order to its cancel (default: ${DEFAULT-VALUE}).")
     long cancelAfterMs;
 
     @Option(names = "--answer-timeout", defaultValue = "10", paramLabel = "S",
-        description = "How long an answer may take (default: ${DEFAULT-VALUE}).")
+        description = "Response timeout (default: ${DEFAULT-VALUE}).")
     long answerTimeoutS;
 
     @Option(names = "--idle", defaultValue = "park", paramLabel = "park|yield|spin",
-        description = "How the sending thread waits; spin only on a core of its own (default: ${DEFAULT-VALUE}).")
+        description = "Idle strategy of the sending thread; spin needs a dedicated core (default: ${DEFAULT-VALUE}).")
     Idle idle;
 
     @Option(names = "--cluster-ingress",
         defaultValue = "0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202", paramLabel = "ID=HOST:PORT,...",
-        description = "Ingress of the nodes (default: ${DEFAULT-VALUE}).")
+        description = "Ingress endpoints of the nodes (default: ${DEFAULT-VALUE}).")
     String clusterIngress;
 
     @Option(names = "--cluster-archives",
         defaultValue = "127.0.0.1:20001,127.0.0.1:20101,127.0.0.1:20201", paramLabel = "HOST:PORT,...",
-        description = "Archives of the nodes, for --rows over HTTP (default: ${DEFAULT-VALUE}).")
+        description = "Archive endpoints of the nodes, for --rows over HTTP (default: ${DEFAULT-VALUE}).")
     String clusterArchives;
 
     @Option(names = "--cluster-key-file", paramLabel = "FILE",
@@ -105,7 +105,7 @@ final class LoadOptions
     String aeronDir;
 
     @Option(names = "--gateway-url", defaultValue = "http://127.0.0.1:3001", paramLabel = "URL",
-        description = "The gateway (default: ${DEFAULT-VALUE}).")
+        description = "Base URL of the gateway (default: ${DEFAULT-VALUE}).")
     URI gatewayUrl;
 
     @Option(names = "--admin-key-file", paramLabel = "FILE",
@@ -117,20 +117,22 @@ final class LoadOptions
     Path cashierKeyFile;
 
     @Option(names = "--api-keys-file", paramLabel = "FILE",
-        description = "The gateway's key file, to use the accounts' keys of an earlier run again; others are created.")
+        description = "The gateway's key file, to reuse the accounts' keys of an earlier run; missing keys are " +
+            "created.")
     Path apiKeysFile;
 
     @Option(names = "--connections", defaultValue = "64", paramLabel = "N",
-        description = "HTTP connections, each with one request out, or WebSocket connections" +
+        description = "HTTP connections, each with one request in flight, or WebSocket connections" +
         " (default: ${DEFAULT-VALUE}).")
     int connections;
 
     @Option(names = "--rows",
-        description = "Time the Kafka records and the rows in the database as well, by the bridge's progress.")
+        description = "Also measure the latency to Kafka and to the database, from the bridge's positions.")
     boolean isTimingRows;
 
     @Option(names = "--row-poll", defaultValue = "20", paramLabel = "MS",
-        description = "How often that is looked at, the resolution of row times (default: ${DEFAULT-VALUE}).")
+        description = "Polling interval for --rows, which is the resolution of its latencies (default: " +
+            "${DEFAULT-VALUE}).")
     long rowPollMs;
 
     @Option(names = "--bridge-url", defaultValue = "http://127.0.0.1:3011", paramLabel = "URL",
@@ -141,7 +143,8 @@ final class LoadOptions
     boolean isWithoutBridge;
 
     @Option(names = "--readers", defaultValue = "0", paramLabel = "N",
-        description = "WebSocket connections that read every trade and see how old it is (default: ${DEFAULT-VALUE}).")
+        description = "WebSocket subscribers that measure the latency of every trade message (default: " +
+            "${DEFAULT-VALUE}).")
     int readers;
 
     @Option(names = "--histogram", paramLabel = "FILE", description = "Write an HdrHistogram log.")
@@ -151,16 +154,17 @@ final class LoadOptions
     Path plotFile;
 
     @Option(names = "--find-max",
-        description = "Start at --rate and step up, holding each step for --duration, until something is lost, not" +
-        " answered or refused, or the bridge is not done 10 s after a step; print the highest rate sustained.")
+        description = "Start at --rate and step up, holding each step for --duration, until a command is lost, " +
+            "unanswered or rejected, or the bridge has not caught up 10 s after a step; print the highest rate " +
+            "sustained.")
     boolean isFindingMax;
 
     @Option(names = "--find-max-factor", defaultValue = "1.25", paramLabel = "F",
-        description = "From one step to the next (default: ${DEFAULT-VALUE}).")
+        description = "Rate multiplier per step (default: ${DEFAULT-VALUE}).")
     double findMaxFactor;
 
     @Option(names = "--find-max-steps", defaultValue = "30", paramLabel = "N",
-        description = "Most steps (default: ${DEFAULT-VALUE}).")
+        description = "Maximum number of steps (default: ${DEFAULT-VALUE}).")
     int findMaxSteps;
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -178,20 +182,21 @@ final class LoadOptions
             accounts = Transport.sbe == transport ? SBE_ACCOUNTS : HTTP_ACCOUNTS;
         }
         final Rules rules = new Rules(commandLine);
-        rules.require(rate >= 1 && rate <= 10_000_000, "--rate", "must be 1 to 10000000");
-        rules.require(durationS >= 1 && durationS <= 86_400, "--duration", "must be 1 to 86400");
-        rules.require(warmUpS >= 0 && warmUpS <= 3_600, "--warm-up", "must be 0 to 3600");
-        rules.require(
-            accounts >= 2 && accounts <= 1_000_000 && 0 == accounts % 2, "--accounts", "must be even, 2 to 1000000");
-        rules.require(firstAccountId > 1, "--first-account", "must be 2 or more");
-        rules.require(restPercent >= 0 && restPercent <= 100, "--rest-percent", "must be 0 to 100");
-        rules.require(cancelAfterMs >= 0 && cancelAfterMs <= 60_000, "--cancel-after", "must be 0 to 60000");
-        rules.require(answerTimeoutS >= 1 && answerTimeoutS <= 600, "--answer-timeout", "must be 1 to 600");
-        rules.require(connections >= 1 && connections <= 10_000, "--connections", "must be 1 to 10000");
-        rules.require(readers >= 0 && readers <= 10_000, "--readers", "must be 0 to 10000");
-        rules.require(rowPollMs >= 1 && rowPollMs <= 1_000, "--row-poll", "must be 1 to 1000");
-        rules.require(findMaxFactor > 1 && findMaxFactor <= 10, "--find-max-factor", "must be above 1, at most 10");
-        rules.require(findMaxSteps >= 1, "--find-max-steps", "must be 1 or more");
+        rules.range("--rate", rate, 1, 10_000_000);
+        rules.range("--duration", durationS, 1, 86_400);
+        rules.range("--warm-up", warmUpS, 0, 3_600);
+        rules.require(accounts >= 2 && accounts <= 1_000_000 && 0 == accounts % 2,
+            "--accounts", "must be even, 2 to 1000000, not " + accounts);
+        rules.require(firstAccountId > 1, "--first-account", "must be 2 or more, not " + firstAccountId);
+        rules.range("--rest-percent", restPercent, 0, 100);
+        rules.range("--cancel-after", cancelAfterMs, 0, 60_000);
+        rules.range("--answer-timeout", answerTimeoutS, 1, 600);
+        rules.range("--connections", connections, 1, 10_000);
+        rules.range("--readers", readers, 0, 10_000);
+        rules.range("--row-poll", rowPollMs, 1, 1_000);
+        rules.require(findMaxFactor > 1 && findMaxFactor <= 10,
+            "--find-max-factor", "must be above 1, at most 10, not " + findMaxFactor);
+        rules.require(findMaxSteps >= 1, "--find-max-steps", "must be 1 or more, not " + findMaxSteps);
         if (isUsingCluster())
         {
             rules.require(null != clusterKeyFile, "--cluster-key-file", "must be given");
@@ -226,11 +231,16 @@ final class LoadOptions
             }
         }
 
+        private void range(final String option, final long value, final long min, final long max)
+        {
+            require(value >= min && value <= max, option, "must be " + min + " to " + max + ", not " + value);
+        }
+
         private void url(final URI url, final String option)
         {
             require(
                 "http".equals(url.getScheme()) && null != url.getHost() && url.getPort() > 0, option,
-                "must be http://host:port");
+                "must be http://host:port, not " + url);
         }
 
         /** Checks an output file now, so that a bad path does not waste a whole run. */

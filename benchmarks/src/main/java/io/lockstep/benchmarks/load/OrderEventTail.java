@@ -56,7 +56,7 @@ final class OrderEventTail implements AutoCloseable
         {
             if (null != failure || System.nanoTime() - deadlineNs > 0)
             {
-                throw new ToolException("event stream not followed up to " + wantedEventSeq + " but to " + eventSeq +
+                throw new ToolException("the event tail stalled at eventSeq " + eventSeq + " of " + wantedEventSeq +
                     (null == failure ? "" : ": " + failure));
             }
             LockSupport.parkNanos(WAIT_NS);

@@ -25,7 +25,7 @@ final class ResultLines
     {
         if (null != lines.put(name, value))
         {
-            throw new IllegalStateException("two results by one name: " + name);
+            throw new IllegalStateException("duplicate result name: " + name);
         }
         return this;
     }

@@ -108,7 +108,7 @@ final class WebSocketTransport implements OrderTransport
         if (!isOpen(ready))
         {
             close();
-            throw new ToolException("not every one of " + connections + " WebSocket connections could be opened");
+            throw new ToolException("timed out opening " + connections + " WebSocket connections");
         }
     }
 
@@ -211,7 +211,7 @@ final class WebSocketTransport implements OrderTransport
             if (null == sent)
             {
                 throw new IllegalStateException(
-                    "no answer to a request: " + new String(answer, StandardCharsets.UTF_8), ex);
+                    "message is not a response to a request: " + new String(answer, StandardCharsets.UTF_8), ex);
             }
             listener.onError(sent.flight(), ex.toString());
         }

@@ -36,11 +36,11 @@ import java.util.function.Supplier;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-        "Start a Kafka and a Cassandra of its own. Measure how many trades a second the bridge writes to each, and " +
-        "count the rows, requests and bytes of a trade with its two orders. Then let trades come at a fixed rate, " +
-        "and measure how old they are when each store has them. Leaves nothing behind."},
+        "Start a temporary Kafka and Cassandra. Measure the bridge's throughput to each, and the rows, requests and " +
+        "bytes per trade, including its two orders. Then generate trades at fixed rates, and measure the latency " +
+        "until each store holds them. Leaves nothing behind."},
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:all was stored", "1:not so, or it could not be done", "2:an option is wrong"})
+    exitCodeList = {"0:all trades were stored", "1:trades are missing, or the run failed", "2:usage error"})
 public final class SettlementBench implements Callable<Integer>
 {
     static final String WRITER = "bench";
@@ -57,25 +57,25 @@ public final class SettlementBench implements Callable<Integer>
     private static final long MIB = 1 << 20;
 
     @Option(names = "--trades", defaultValue = "50000", paramLabel = "N",
-        description = "Trades that each turn writes to each store (default: ${DEFAULT-VALUE}).")
+        description = "Trades per round and store (default: ${DEFAULT-VALUE}).")
     private int trades;
 
     @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
-        description = "Turns of each that count, after " + WARM_UP_ROUNDS + " to warm up (default: " +
+        description = "Measured rounds per store, after " + WARM_UP_ROUNDS + " to warm up (default: " +
         "${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--rates", defaultValue = "1000,5000", split = ",", paramLabel = "N",
-        description = "Trades a second for the ages; the first that is too much is lowered, and those above it are " +
-        "left out (default: ${DEFAULT-VALUE}).")
+        description = "Trades per second for the latency runs. The first rate that is not sustained is lowered " +
+            "until it is, and higher rates are skipped (default: ${DEFAULT-VALUE}).")
     private int[] rates;
 
     @Option(names = "--duration", defaultValue = "30", paramLabel = "S",
-        description = "Seconds that each rate lasts (default: ${DEFAULT-VALUE}).")
+        description = "Duration of each rate, in seconds (default: ${DEFAULT-VALUE}).")
     private int durationS;
 
     @Option(names = "--backlog", defaultValue = "0", paramLabel = "N",
-        description = "Instead, have both stores catch up with so many orders, and show the heap meanwhile.")
+        description = "Instead, measure the catch-up on a backlog of this many orders, and the heap in use.")
     private int backlogOrders;
 
     @Parameters(arity = "1", hidden = true)
@@ -215,7 +215,7 @@ public final class SettlementBench implements Callable<Integer>
                 final double rate = trades * 1e9 / (System.nanoTime() - beginNs);
                 SentStatements.count(false);
                 System.err.printf(Locale.ROOT, "%s, %s: %,.0f trades/s%n", name,
-                    round > 0 ? "turn " + round + " of " + rounds : "warming up", rate);
+                    round > 0 ? "round " + round + " of " + rounds : "warming up", rate);
                 sent = 0 == round ? totals.get().minus(before) : sent;
                 if (round > 0)
                 {
@@ -246,7 +246,7 @@ public final class SettlementBench implements Callable<Integer>
             rate = (int)(rate * SLOWER);
             if (0 == rate)
             {
-                throw new IllegalStateException("the stores cannot take one trade a second");
+                throw new IllegalStateException("the stores cannot sustain one trade per second");
             }
         }
     }

@@ -69,7 +69,7 @@ record Dashboard(String title, List<Panel> panels)
             case "s" -> TimePlot.Unit.SECONDS;
             case "ns" -> TimePlot.Unit.NANOSECONDS;
             case "percentunit" -> TimePlot.Unit.SHARE;
-            default -> throw new IllegalArgumentException("no way to draw the unit " + unit);
+            default -> throw new IllegalArgumentException("unsupported Grafana unit: " + unit);
         };
     }
 }

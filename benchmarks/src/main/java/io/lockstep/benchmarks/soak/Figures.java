@@ -59,7 +59,7 @@ final class Figures
         final JsonNode body = json.readTree(answer.body());
         if (!"success".equals(body.path("status").asText()))
         {
-            throw new IOException("Prometheus refuses " + expression + ": " + body.path("error").asText());
+            throw new IOException("Prometheus rejected the query " + expression + ": " + body.path("error").asText());
         }
         final List<Series> found = new ArrayList<>();
         for (final JsonNode each : body.at("/data/result"))

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 @Command(
     name = "soak-report",
     mixinStandardHelpOptions = true,
-    description = "Draw our dashboards for the last minutes, and tell which alerts fired and what grew. Exit code 0 " +
-        "if nothing grew and no critical alert fired, the first quarter left out.")
+    description = "Plot the dashboards for the last minutes, and list the alerts that fired and the resources that " +
+        "grew. Exit code 0 if nothing grew and no critical alert fired after the first quarter of the run.")
 public final class SoakReport implements Callable<Integer>
 {
     private static final List<String> DASHBOARDS = List.of("overview", "cluster", "settlement", "gateway", "machine");
@@ -57,20 +57,20 @@ public final class SoakReport implements Callable<Integer>
         new Limit("folder", "lockstep_folder_bytes{folder=~\"data.dir|journal.dir\"}",
             "{{folder}} {{instance}}", TimePlot.Unit.BYTES, 0.1, 3 * 64 * MEGABYTE));
 
-    @Option(names = "--prometheus", required = true, paramLabel = "URL", description = "The server.")
+    @Option(names = "--prometheus", required = true, paramLabel = "URL", description = "Prometheus server.")
     private URI prometheus;
 
-    @Option(names = "--dashboards", required = true, paramLabel = "DIR", description = "Folder of the dashboards.")
+    @Option(names = "--dashboards", required = true, paramLabel = "DIR", description = "Grafana dashboards.")
     private Path dashboards;
 
-    @Option(names = "--minutes", required = true, paramLabel = "N", description = "How far to look back.")
+    @Option(names = "--minutes", required = true, paramLabel = "N", description = "Length of the run.")
     private long minutes;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder for the pictures.")
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Directory for the plots.")
     private Path out;
 
     @Option(names = "--steady",
-        description = "Memory was not filled first: any alert counts at any time, and what grew is only told.")
+        description = "The run had no fill phase: any alert fails the report, and growth is only listed.")
     private boolean isSteady;
 
     private final PrintStream print;

@@ -21,7 +21,7 @@ public final class LiveMarket
         Usage: LiveMarket CONFIG.properties
                LiveMarket --help
 
-        Makes markets on a Lockstep exchange and keeps them moving. Keys of the configuration, with defaults:
+        Creates markets on a Lockstep exchange and keeps them trading. Configuration keys and their defaults:
 
         """;
 

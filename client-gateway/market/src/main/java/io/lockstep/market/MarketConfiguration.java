@@ -25,23 +25,25 @@ final class MarketConfiguration
     private static final Pattern URL = Pattern.compile("https?://[^/?#\\s]+/?");
 
     private static final Setting<Long> HTTP_PORT = KEYS.add(
-        "http.port", Rule.number(0, 65_535, ""), "3005", "port of /livez, /readyz and /status on 127.0.0.1, 0 for any");
+        "http.port", Rule.number(0, 65_535, ""), "3005", "port of /livez, /readyz and /status on 127.0.0.1, 0 for " +
+        "any free port");
     private static final Setting<String> INGRESS =
-        KEYS.addRequired("cluster.ingress", Rule.members(), "ingress endpoint of each node, by its id");
+        KEYS.addRequired("cluster.ingress", Rule.members(), "ingress endpoint of each node, by node id");
     private static final Setting<List<Endpoint>> ARCHIVES =
-        KEYS.addRequired("cluster.archives", Rule.endpoints(), "archive endpoint of each node, in the order of ids");
+        KEYS.addRequired("cluster.archives", Rule.endpoints(), "archive endpoint of each node, in node id order");
     private static final Setting<Path> KEY_FILE = KEYS.addRequired("cluster.key.file", Rule.readableFile(),
         "one line <principalId>:<base64 secret>, of a principal with the roles ADMIN, CASHIER and GATEWAY");
     private static final Setting<URI> GATEWAY_URL = KEYS.addRequired(
-        "gateway.url", Rule.of("http://host:port", MarketConfiguration::parseUrl), "the gateway");
+        "gateway.url", Rule.of("http://host:port", MarketConfiguration::parseUrl), "base URL of the gateway");
     private static final Setting<Path> ADMIN_KEY_FILE = KEYS.addRequired("admin.key.file", Rule.readableFile(),
-        "one line <API key>:<secret>, of a key that may administrate");
+        "one line <API key>:<secret>, of a key with the permission ADMIN");
     private static final Setting<Path> KEYS_DIR =
-        KEYS.addRequired("keys.dir", Rule.path(), "folder for the API keys of alice and bob");
+        KEYS.addRequired("keys.dir", Rule.path(), "directory in which the API keys of the test users alice and bob " +
+            "are written");
     private static final Setting<Path> AERON_DIR =
-        KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "folder of the media driver");
+        KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "directory of the embedded media driver");
     private static final Setting<Long> SEED = KEYS.add("seed", Rule.number(Long.MIN_VALUE, Long.MAX_VALUE, ""), "1",
-        "where chance begins; the same one makes the same market");
+        "random seed; the same seed generates the same orders");
 
     private final SettingValues values;
 

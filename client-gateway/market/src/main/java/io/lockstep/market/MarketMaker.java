@@ -82,7 +82,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
 
     private static void onError(final Throwable throwable)
     {
-        LOGGER.warn("connection with the exchange: {}", throwable.toString());
+        LOGGER.warn("cluster client error: {}", throwable.toString());
     }
 
     int port()
@@ -127,7 +127,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         }
         catch (final ExchangeSession.StoppedException ex)
         {
-            LOGGER.info("market stops");
+            LOGGER.info("market is stopping");
         }
     }
 
@@ -150,7 +150,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
             }
             catch (final IOException ex)
             {
-                LOGGER.info("the gateway is asked again: {}", ex.toString());
+                LOGGER.info("gateway request failed, retrying: {}", ex.toString());
             }
             session.pause();
         }
@@ -158,7 +158,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
 
     private Catalogue catalogue()
     {
-        LOGGER.info("reading the exchange's past, because it has something of the same name or id");
+        LOGGER.info("an asset or instrument name or id is taken; replaying the events to read the reference data");
         return Catalogue.read(
             new EventTail.Context()
                 .archives(configuration.archives())
@@ -229,7 +229,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         }
         catch (final ExchangeSession.StoppedException | ToolException ex)
         {
-            LOGGER.warn("the quotes stay until the next start: {}", ex.getMessage());
+            LOGGER.warn("cannot cancel the quotes, so they rest until the next start: {}", ex.getMessage());
         }
     }
 

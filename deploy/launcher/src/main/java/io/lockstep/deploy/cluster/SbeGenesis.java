@@ -34,10 +34,10 @@ public final class SbeGenesis implements ChainGenesis
             final Reply reply = client.send((exchange) -> exchange.genesis(chainId));
             if (!reply.applied())
             {
-                throw new CommandFailure("the cluster refuses chain id " + chainId + ": " + reply.code() +
+                throw new CommandFailure("the cluster rejects chain id " + chainId + ": " + reply.code() +
                     "; the data in " + instance.dir() + " belongs to another chain");
             }
-            return "chain " + chainId + (reply.duplicate() ? " was there" : " begun");
+            return "chain " + chainId + (reply.duplicate() ? " already exists" : " created");
         }
     }
 
@@ -48,10 +48,10 @@ public final class SbeGenesis implements ChainGenesis
             final Reply reply = client.send((exchange) -> exchange.setFeatureLevel(FeatureLevel.LATEST));
             if (!reply.applied())
             {
-                throw new CommandFailure("the cluster refuses feature level " + FeatureLevel.LATEST + ": " +
+                throw new CommandFailure("the cluster rejects feature level " + FeatureLevel.LATEST + ": " +
                     reply.code());
             }
-            return "the exchange takes the commands of this release";
+            return "feature level raised to " + FeatureLevel.LATEST;
         }
     }
 }

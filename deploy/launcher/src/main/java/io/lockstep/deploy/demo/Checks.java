@@ -47,7 +47,7 @@ public final class Checks
     {
         if (broken)
         {
-            out.println("     (left out: " + name + ")");
+            out.println("     (skipped: " + name + ")");
             return;
         }
         out.println();

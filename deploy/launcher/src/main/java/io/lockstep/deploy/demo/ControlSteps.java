@@ -34,7 +34,7 @@ final class ControlSteps
         checks.equal("all markets are halted, exchangeInfo says", "200 HALT",
             market.administer("trading-halt", "reason", "demonstration").code() + " " + shownStatus());
         // Later steps trade in this market.
-        checks.equal("the market of bitcoin opens again", 200, market.administer(
+        checks.equal("the BTC market reopens", 200, market.administer(
             "instrument-status", "symbol", Market.SYMBOL, "instrumentStatus", "TRADING").code());
         cat.places("400 INSTRUMENT_NOT_TRADING", buy("0.1", "1900"));
         checks.equal("a cancel during the halt", "CANCELED 0",
@@ -67,7 +67,7 @@ final class ControlSteps
         ann.hasOpen();
         ann.owns("100000.1995", "0", "999604.4999", "0");
         ann.places("400 ACCOUNT_NOT_ACTIVE", buy("0.1", "1900"));
-        checks.equal("a withdrawal meanwhile", "400 ACCOUNT_NOT_ACTIVE",
+        checks.equal("a withdrawal while suspended", "400 ACCOUNT_NOT_ACTIVE",
             market.transfer(false, "while-suspended", ann.accountId(), Market.USDT, "1").rejection());
         checks.equal("canTrade of 1003", false, market.account(ann.accountId()).get("canTrade"));
         market.administer("account-updates", "accountId", Long.toString(ann.accountId()), "accountStatus", "ACTIVE");
@@ -79,14 +79,14 @@ final class ControlSteps
         checks.equal("hold 1,000 USDT of 1005", 200, market.cashier("withdraw_hold",
             "request_id", "out-1", "user_id", cat.accountId(), "asset", "USDT", "amount", "1000").code());
         cat.owns("100001.3977", "0", "996194.3", "1000");
-        checks.equal("it comes back", 200, market.cashier("withdraw_release",
+        checks.equal("the hold is released", 200, market.cashier("withdraw_release",
             "request_id", "out-1", "user_id", cat.accountId()).code());
         cat.owns("100001.3977", "0", "997194.3", "0");
         market.cashier("withdraw_hold",
             "request_id", "out-2", "user_id", cat.accountId(), "asset", "USDT", "amount", "1000");
-        checks.equal("it leaves", 200, market.cashier("withdraw_settle",
+        checks.equal("a second hold is settled", 200, market.cashier("withdraw_settle",
             "request_id", "out-2", "user_id", cat.accountId()).code());
-        checks.equal("and cannot come back", "400 WRONG_TRANSFER_STATE", market.cashier("withdraw_release",
+        checks.equal("a release after the settlement", "400 WRONG_TRANSFER_STATE", market.cashier("withdraw_release",
             "request_id", "out-2", "user_id", cat.accountId()).rejection());
         checks.equal("1005 gives 94.3 USDT to 1003", 200, market.cashier("transfer", "request_id", "gift",
             "user_id", cat.accountId(), "to_user_id", ann.accountId(), "asset", "USDT", "amount", "94.3").code());

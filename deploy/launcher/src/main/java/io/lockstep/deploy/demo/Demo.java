@@ -50,26 +50,26 @@ public final class Demo
         checks.step("Create three assets, one instrument, two users", trading::createMarket);
         checks.step("Deposit 10,000 BTC to 1001 and 100,000 USDT to 1002, each twice", trading::deposit);
         checks.step("1001 sells 0.01 BTC at 50,000, 1002 buys it", trading::trade);
-        checks.step("See what arrived in Kafka and in the database", () -> stores.check(2, 1));
-        checks.step("1002 bids 40,000 and thinks better of it", trading::restAndCancel);
+        checks.step("Check the records in Kafka and the rows in the database", () -> stores.check(2, 1));
+        checks.step("1002 bids 40,000 and cancels", trading::restAndCancel);
         checks.step("1001 withdraws 1,000 BTC", trading::withdraw);
-        checks.step("Nobody spends more than they have", trading::refuseOverdraft);
-        checks.step("Open a market of ether, with three more users", orders::createMarket);
-        checks.step("Orders wait for a stop price", orders::stopPrices);
-        checks.step("Replace an order, shrink one in its place", orders::change);
-        checks.step("An iceberg shows a part, an order ends in time", orders::icebergAndExpiry);
-        checks.step("Cancel all; nobody trades with themselves", orders::cancelAllAndOwnOrders);
+        checks.step("Overdrafts are rejected", trading::refuseOverdraft);
+        checks.step("Open the ETH market, with three more users", orders::createMarket);
+        checks.step("Stop orders trigger at their stop price", orders::stopPrices);
+        checks.step("Cancel-replace an order, amend one and keep its priority", orders::change);
+        checks.step("An iceberg displays a part, a GTD order expires", orders::icebergAndExpiry);
+        checks.step("Mass cancel, and self-trade prevention", orders::cancelAllAndOwnOrders);
         checks.step("Halt the market, open it with an auction", control::haltAndReopen);
-        checks.step("Stop a user", control::killSwitch);
+        checks.step("Suspend a user with the kill switch", control::killSwitch);
         checks.step("Withdraw in two phases, pay another user", control::withdrawInTwoPhases);
-        checks.step("Ask in Kafka for money in and out", kafka::payInAndOut);
+        checks.step("Deposit and withdraw through Kafka", kafka::payInAndOut);
         checks.step("Look for errors in the logs", failure::logsHoldNoErrors);
         checks.step("Kill the bridge between 1,000 orders and 1,000 more, start it again", failure::killTheBridge);
         checks.step("Kill the leader, and trade on", failure::killTheLeader);
         checks.step("Start the killed node again", failure::bringItBack);
-        checks.step("Nothing was lost or doubled in Kafka or the database",
+        checks.step("Nothing was lost or duplicated in Kafka or the database",
             () -> stores.check(2 + OrderSteps.DEPOSITS + KafkaSteps.DEPOSITS, 2 + OrderSteps.TRADES));
-        checks.step("Verify everything against everything", failure::verify);
+        checks.step("Verify the nodes, Kafka and the database against each other", failure::verify);
         checks.step("Stop everything, start everything", failure::stopAndStartEverything);
         checks.step("Verify again", failure::verify);
     }

@@ -73,7 +73,7 @@ final class FailureSteps
             checks.equal("orders applied", ORDERS_AROUND_KILL,
                 buyer.sendAll(TradingSteps.passingBids("before-kill-", ORDERS_AROUND_KILL)));
             checks.that("kill -9 of the bridge", world.exchange().killBridge(), "it was not running");
-            checks.equal("orders applied without it", ORDERS_AROUND_KILL,
+            checks.equal("orders applied while the bridge is down", ORDERS_AROUND_KILL,
                 buyer.sendAll(TradingSteps.passingBids("after-kill-", ORDERS_AROUND_KILL)));
         }
         world.exchange().up(Set.of(Instance.BRIDGE));
@@ -88,7 +88,7 @@ final class FailureSteps
             killed = world.nodes().leader();
             if (NodeStatus.NO_LEADER == killed)
             {
-                throw new CommandFailure("no node says that it leads");
+                throw new CommandFailure("no node reports itself as leader");
             }
             checks.that("kill -9 of the leader, node " + killed, world.exchange().killNode(killed),
                 "it was not running");
@@ -108,7 +108,7 @@ final class FailureSteps
             return NodeStatus.NO_LEADER == leader || leader == killed ? "no new leader" : "";
         });
         trading.balancesAtTheEnd();
-        checks.that("eventSeq goes on", world.eventSeq() > before, before + " before, " + world.eventSeq() + " now");
+        checks.that("eventSeq advances", world.eventSeq() > before, before + " before, " + world.eventSeq() + " now");
     }
 
     void bringItBack()
@@ -143,7 +143,7 @@ final class FailureSteps
     {
         final long snapshot = new SnapshotRequester(world.instance()).take(Await.TIMEOUT_MS);
         checks.that("every node has a snapshot at log position " + snapshot, snapshot > 0, "");
-        checks.that("everything stopped by itself", world.exchange().down(), "a process had to be killed");
+        checks.that("all processes stopped gracefully", world.exchange().down(), "a process had to be killed");
         world.exchange().up(new TreeSet<>(world.instance().processNames()));
         for (int i = 0; i < world.nodeCount(); i++)
         {

@@ -38,7 +38,7 @@ final class KafkaSteps
             operation("TransferOut", "kafka-3", "300000000"));
         final List<String> expected = List.of(
             "NONE", "NONE", "INSUFFICIENT_BALANCE", "MALFORMED_MESSAGE", "NONE");
-        checks.eventually("3 BTC in, again the same, too much out, half a record, 3 BTC out: " + expected, () ->
+        checks.eventually("deposit, duplicate, overdraft, malformed record, withdrawal: " + expected, () ->
         {
             final List<String> codes = codes();
             return codes.equals(expected) ? "" : codes.toString();

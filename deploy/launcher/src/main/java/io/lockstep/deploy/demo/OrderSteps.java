@@ -114,13 +114,13 @@ final class OrderSteps
             "side", "SELL", "type", "LIMIT", "timeInForce", "GTC", "quantity", "0.3", "price", "2006");
         final Reply amended = ben.send("PUT", "order/amend/keepPriority",
             "orderId", String.valueOf(second), "newQty", "0.1");
-        checks.equal("the first of them shrinks to", "0.1000",
+        checks.equal("the first order is amended to", "0.1000",
             Json.asObject(amended.json().get("amendedOrder")).get("qty"));
         book("1990.00 0.5000", "2006.00 0.4000");
         final Object buy = cat.places("FILLED 0.2",
             "side", "BUY", "type", "LIMIT", "timeInForce", "GTC", "quantity", "0.2", "price", "2006");
         cat.hasFills(buy, "0.1 at 2006 less 0.0002 ETH", "0.1 at 2006 less 0.0002 ETH");
-        ben.sees("it has kept its place", second, "FILLED 0.1");
+        ben.sees("the amended order has kept its priority", second, "FILLED 0.1");
         ann.sees("the one behind it", partlyFilled, "PARTIALLY_FILLED 0.1");
         ann.owns("99999.9995", "0.2", "998609.4999", "995");
         ben.owns("99999.4", "0", "1001193.4094", "0");
@@ -140,7 +140,7 @@ final class OrderSteps
         final Object shortLived = cat.places("NEW 0", "side", "BUY", "type", "LIMIT", "timeInForce", "GTD",
             "quantity", "0.1", "price", "1500", "goodTillDate", Long.toString(System.currentTimeMillis() + EXPIRY_MS));
         cat.owns("100000.8982", "0", "998046.8", "150");
-        checks.eventually("it ends by itself", () ->
+        checks.eventually("the GTD order expires", () ->
         {
             final String standing = Trader.standing(cat.order(shortLived));
             return "EXPIRED 0".equals(standing) ? "" : standing;

@@ -36,7 +36,7 @@ public final class Smoke
 
     public void run()
     {
-        checks.step("Every process is ready, and tells its metrics", this::processes);
+        checks.step("Every process is ready and serves its metrics", this::processes);
         checks.step("Two orders trade in a market of their own", this::trade);
         checks.step("All nodes have the same state", this::compareNodes);
     }
@@ -45,7 +45,7 @@ public final class Smoke
     {
         checks.eventually("all are ready", site::notReady);
         site.pages("/metrics").forEach((process, page) ->
-            checks.that(process + " tells its metrics", page.body().contains("\nlockstep_ready 1\n"),
+            checks.that(process + " serves its metrics", page.body().contains("\nlockstep_ready 1\n"),
                 page.code() + " without lockstep_ready 1"));
     }
 
@@ -111,8 +111,8 @@ public final class Smoke
             site.checkStored(
                 checks, new Site.Trade(Json.asObject(fills.get(0)).get("tradeId"), BUYER, SELLER));
         }
-        ok("the buyer takes the coin out", move(false, "out-a-", BUYER, COIN, "1"));
-        ok("the seller takes the money out", move(false, "out-b-", SELLER, MONEY, "10"));
+        ok("the buyer withdraws the base asset", move(false, "out-a-", BUYER, COIN, "1"));
+        ok("the seller withdraws the quote asset", move(false, "out-b-", SELLER, MONEY, "10"));
     }
 
     private void closeMarket()

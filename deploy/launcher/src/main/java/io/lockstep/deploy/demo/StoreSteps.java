@@ -151,7 +151,7 @@ final class StoreSteps
             }
         }
         final int rows = stores.rows("SELECT version FROM " + KEYSPACE + ".balance_ledger").size();
-        checks.equal("records in balance.events that come twice", 0, doubled);
+        checks.equal("duplicate records in balance.events", 0, doubled);
         checks.equal("records in balance.events, against ledger rows", rows, seen.size());
     }
 }

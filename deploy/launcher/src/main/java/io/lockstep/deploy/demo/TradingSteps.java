@@ -69,7 +69,7 @@ final class TradingSteps
             .getOrDefault("symbols", List.of());
         checks.equal("instruments in exchangeInfo", 1, symbols.size());
         checks.equal("an unsigned request", 401, market.http().open("/api/v3/account").code());
-        checks.equal("a user's key at the cashier's desk", 401, market.http().postJson(
+        checks.equal("a user's key on a cashier's route", 401, market.http().postJson(
             market.trader(SELLER), "/api/v1/user/transfer_in", Map.of("request_id", "not-allowed",
             "user_id", SELLER, "asset", "BTC", "amount", "1")).code());
     }
@@ -97,7 +97,7 @@ final class TradingSteps
         final GatewayApi.Reply second = market.transfer(isDeposit, requestId, account, asset, amount);
         checks.equal("same request id again", "200 available " + available,
             second.code() + " available " + second.json().get("avail"));
-        checks.equal("and it was known", true, second.json().get("duplicate"));
+        checks.equal("and it is marked as a duplicate", true, second.json().get("duplicate"));
     }
 
     void trade()
@@ -171,7 +171,7 @@ final class TradingSteps
             checks.equal("order for another's account over SBE", "UNAUTHORISED",
                 trader.send((client) -> client.newOrder(foreign)).code());
         }
-        checks.equal("state hash after the refusals", before, world.agreedStateHash());
+        checks.equal("state hash after the rejects", before, world.agreedStateHash());
         world.balance(SELLER, BTC, 899_999_000_000L, 0);
         world.balance(BUYER, USDT, 9_950_000_000_000L, 0);
     }

@@ -93,7 +93,7 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
                     }
                 }
             }
-            return 2 == known ? behind.toString() : "the bridge tells no positions";
+            return 2 == known ? behind.toString() : "the bridge reports no sink positions";
         });
     }
 
@@ -123,7 +123,7 @@ record World(Checks checks, Instance instance, LocalExchange exchange, Market ma
         final String hash = String.valueOf(reply.json().get("stateHash"));
         final String logPosition = String.valueOf(reply.json().get("logPosition"));
         checks.equal("state hash command", 200, reply.code());
-        checks.eventually("all nodes tell state hash " + hash, () ->
+        checks.eventually("all nodes report state hash " + hash, () ->
         {
             final StringBuilder different = new StringBuilder();
             nodes.get().forEach((node, status) ->

@@ -54,7 +54,7 @@ class ChecksTest
         assertEquals(0, ran.get());
         assertFalse(checks.summary());
         assertTrue(printed().contains("FAIL break could not be finished"), printed());
-        assertTrue(printed().contains("(left out: after)"), printed());
+        assertTrue(printed().contains("(skipped: after)"), printed());
     }
 
     @Test

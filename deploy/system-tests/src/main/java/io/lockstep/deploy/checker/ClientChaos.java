@@ -107,7 +107,8 @@ public final class ClientChaos
         if (!Await.until(Await.TIMEOUT_MS, () -> "RUNNING".equals(
             Json.asObject(Json.object(StatusPage.get(port, "/status")).get("operations")).get("state"))))
         {
-            throw new CommandFailure("the bridge does not take operations; see " + instance.log(Instance.BRIDGE));
+            throw new CommandFailure("the bridge is not consuming balance.operations; see " +
+                "" + instance.log(Instance.BRIDGE));
         }
         sinks.give("kafka", "pause", "chaos clients");
     }
@@ -138,7 +139,7 @@ public final class ClientChaos
             total.add(tally);
             if (!isTrue || !failures.isEmpty())
             {
-                progress.say("all requests, answers, stream messages and findings: " + file);
+                progress.say("history of all requests, responses, stream messages and findings: " + file);
                 return false;
             }
         }

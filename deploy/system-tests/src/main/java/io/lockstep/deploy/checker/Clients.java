@@ -175,7 +175,7 @@ final class Clients implements AutoCloseable
     {
         if (!Await.until(Await.TIMEOUT_MS, () -> threads.stream().noneMatch(Thread::isAlive)))
         {
-            throw new CommandFailure("the clients do not end");
+            throw new CommandFailure("timed out waiting for the client threads to finish");
         }
     }
 

@@ -59,7 +59,7 @@ final class EventReader
         {
             if (!Await.until(Await.TIMEOUT_MS, () -> pollTo(tail, toSeq)))
             {
-                throw new CommandFailure("the nodes tell their events to " + tail.eventSeq() + ", not to " + toSeq);
+                throw new CommandFailure("the event tail stalled at eventSeq " + tail.eventSeq() + " of " + toSeq);
             }
             checkpoint = tail.checkpoint();
         }

@@ -107,7 +107,7 @@ final class FaultInjector
         if (!hasStayed || heldMs < MIN_HOLD_MS)
         {
             progress.say("a pause of " + pauseMs + " ms does not count: " +
-                (hasStayed ? "answers kept coming" : "there was an election"));
+                (hasStayed ? "responses kept arriving" : "there was an election"));
             return null;
         }
         return ": no answer for " + heldMs + " ms under node " + leader + ", term " + term;
@@ -124,7 +124,7 @@ final class FaultInjector
         exchange.killNode(leader);
         if (!Await.until(Await.TIMEOUT_MS, () -> NodeStatus.NO_LEADER != nodes.leader()))
         {
-            throw new CommandFailure("no node leads after node " + leader + " was killed");
+            throw new CommandFailure("no leader was elected after node " + leader + " was killed");
         }
         exchange.start(Instance.node(leader));
         return ": node " + leader;
@@ -152,7 +152,7 @@ final class FaultInjector
             nodeIds().mapToObj(Instance::node).filter((node) -> exchange.supervisor().livePid(node).isEmpty())
                 .findFirst().ifPresent((node) ->
                 {
-                    throw new CommandFailure(node + " has ended; see " + instance.log(node));
+                    throw new CommandFailure(node + " has exited; see " + instance.log(node));
                 });
             leader.set(nodeIds().allMatch((node) -> Boolean.TRUE.equals(nodes.of(node).get("ready"))) ?
                 nodes.leader() : NodeStatus.NO_LEADER);
@@ -160,7 +160,7 @@ final class FaultInjector
         });
         if (!isReady)
         {
-            throw new CommandFailure("the nodes do not become ready");
+            throw new CommandFailure("timed out waiting for the nodes to become ready");
         }
         return leader.get();
     }

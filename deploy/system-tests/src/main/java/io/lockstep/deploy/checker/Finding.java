@@ -13,11 +13,11 @@ record Finding(Rule rule, String subject, List<String> evidence)
         APPLIED_TWICE("a request was applied twice"),
         SUCCESS_WITHOUT_EFFECT("a success had no effect"),
         EFFECT_WITHOUT_REQUEST("an effect belongs to no request"),
-        REPEAT_NOT_MARKED("a repeat does not say that it is one"),
-        WRONG_DESCRIPTION("a success describes something else than its effect"),
-        WRONG_READ("a read lacks an earlier answer, or shows a state that never was"),
+        REPEAT_NOT_MARKED("a repeated request is not marked as a duplicate"),
+        WRONG_DESCRIPTION("a success response does not match its effect"),
+        WRONG_READ("a read is stale, or shows a state that never existed"),
         MISSING_REPORT("an unbroken stream lacks a report"),
-        NOT_FINAL("the last report of an ended order is not final"),
+        NOT_FINAL("the last report of a closed order is not final"),
         QUANTITY_CHANGES("the reports of an order have different quantities"),
         WRONG_MESSAGE("a stream message is wrong, repeated or out of order");
 

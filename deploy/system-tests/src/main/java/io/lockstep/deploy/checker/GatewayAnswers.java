@@ -112,7 +112,7 @@ final class GatewayAnswers
                 new StreamRecording.BalanceUpdate(Markets.assetId(event.get("a")), number(event.get("d"))));
             case "listStatus" -> stream.lists.add(
                 new StreamRecording.ListStatus(number(event.get("g")), "ALL_DONE".equals(event.get("l"))));
-            default -> throw new IllegalArgumentException("no event of an account");
+            default -> throw new IllegalArgumentException("unknown user data stream event");
         }
     }
 

@@ -82,7 +82,7 @@ final class History implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            fail("the answer to " + request + " cannot be read (" + ex + "): " + text);
+            fail("cannot decode the response to " + request + " (" + ex + "): " + text);
             verdicts = Verdict.onAll(request, Verdict.Outcome.UNKNOWN, "unreadable");
         }
         handler.onAnswer(verdicts, text);

@@ -97,7 +97,7 @@ final class KafkaTransport implements Transport, AutoCloseable
                 if (!answer(new Place(Json.number(json.get("partition")), Json.number(json.get("offset"))))
                     .complete(result.value()))
                 {
-                    history.fail("a record of " + OPERATIONS + " has a second answer: " + result.value());
+                    history.fail("a record of " + OPERATIONS + " has a second result: " + result.value());
                 }
             }
         }

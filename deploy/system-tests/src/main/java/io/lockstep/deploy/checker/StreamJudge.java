@@ -119,7 +119,7 @@ final class StreamJudge
         for (final Finding.Rule rule : broken)
         {
             final List<String> evidence = new ArrayList<>(order.describe());
-            told.forEach((report) -> evidence.add("told  " + report));
+            told.forEach((report) -> evidence.add("received " + report));
             findings.accept(new Finding(rule, "account " + stream.accountId + ", " + order.terms, evidence));
         }
     }
