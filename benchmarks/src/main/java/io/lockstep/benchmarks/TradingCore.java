@@ -35,7 +35,6 @@ public final class TradingCore
     /** The chain id in the fixture's Genesis. */
     public static final long CHAIN_ID = 4711;
 
-
     private final ExchangeStateMachine machine;
     private final LongConsumer beforeCommand;
     private final Runnable afterCommand;
@@ -118,7 +117,7 @@ public final class TradingCore
         place.accountId = FIRST_ACCOUNT_ID + accountIndex % ACCOUNTS;
         place.side = side;
         place.price = price;
-        BenchmarkIds.set(place.clientOrderId, ++sequence);
+        ClientOrderIdEncoder.set(place.clientOrderId, ++sequence);
         begin(nowNs);
         place.requestTimeNs = nowNs;
         end(machine.placeOrder(place));

@@ -143,9 +143,10 @@ final class BenchCluster implements AutoCloseable
     }
 
     /** Samples the CPU time of every thread of all nodes. */
-    ThreadTimes threadTimes()
+    ThreadCpuSample threadTimes()
     {
-        return new ThreadTimes(processes.stream().map((node) -> Path.of("/proc", Long.toString(node.pid()))).toList());
+        return new ThreadCpuSample(
+            processes.stream().map((node) -> Path.of("/proc", Long.toString(node.pid()))).toList());
     }
 
     /** The directory for a client's media driver. */

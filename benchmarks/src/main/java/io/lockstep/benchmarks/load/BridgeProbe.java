@@ -24,7 +24,7 @@ final class BridgeProbe implements AutoCloseable
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     /** One sample of the status page, with the times of the response ({@code atNs}) and of the request. */
-    record Sight(BridgeStatus bridge, long atNs, long askedNs)
+    record Sample(BridgeStatus bridge, long atNs, long askedNs)
     {
     }
 
@@ -35,8 +35,8 @@ final class BridgeProbe implements AutoCloseable
     private final NanoClock clock;
     private final Histogram intervals = new Histogram(3);
     private final Thread thread = new Thread(this::watch, "bridge-probe");
-    private volatile SettlementAges tracker;
-    private volatile Sight sight;
+    private volatile SettlementLatencyTracker tracker;
+    private volatile Sample sample;
     private volatile String lastError;
     private volatile boolean isClosed;
 
@@ -64,7 +64,7 @@ final class BridgeProbe implements AutoCloseable
     {
         thread.start();
         final long deadlineNs = clock.nanoTime() + timeoutNs;
-        while (null == sight)
+        while (null == sample)
         {
             if (clock.nanoTime() - deadlineNs > 0)
             {
@@ -75,22 +75,22 @@ final class BridgeProbe implements AutoCloseable
     }
 
     /** Sets the tracker that receives further samples; null for none. */
-    void tracker(final SettlementAges rowTracker)
+    void tracker(final SettlementLatencyTracker rowTracker)
     {
         tracker = rowTracker;
     }
 
     /** The latest sample. */
-    Sight sight()
+    Sample sample()
     {
-        return sight;
+        return sample;
     }
 
     /**
      * Waits until both sinks hold an event.
      *
-     * @param eventSeq of the event, or {@link FlightListener#NO_EVENT_SEQ} for the last event that the bridge has
-     *     received at the next poll.
+     * @param eventSeq of the event, or {@link CommandOutcomeListener#NO_EVENT_SEQ} for the last event that the bridge
+     *     has received at the next poll.
      * @return the clock's time at which they held it, or -1 on timeout.
      */
     long awaitCaughtUp(final long eventSeq, final long timeoutNs)
@@ -99,10 +99,10 @@ final class BridgeProbe implements AutoCloseable
         long wanted = eventSeq;
         while (clock.nanoTime() - startNs < timeoutNs)
         {
-            final Sight last = sight;
+            final Sample last = sample;
             if (last.askedNs - startNs >= 0)
             {
-                wanted = FlightListener.NO_EVENT_SEQ == wanted ? last.bridge.tailEventSeq() : wanted;
+                wanted = CommandOutcomeListener.NO_EVENT_SEQ == wanted ? last.bridge.tailEventSeq() : wanted;
                 if (last.bridge.covers(wanted))
                 {
                     return last.atNs;
@@ -139,7 +139,7 @@ final class BridgeProbe implements AutoCloseable
             dueNs = nowNs + intervalNs;
             try
             {
-                look(nowNs);
+                pollStatus(nowNs);
             }
             catch (final IOException ex)
             {
@@ -151,7 +151,7 @@ final class BridgeProbe implements AutoCloseable
         CloseHelper.quietClose(selector);
     }
 
-    private void look(final long askedNs) throws IOException
+    private void pollStatus(final long askedNs) throws IOException
     {
         connection.send(request);
         while (!connection.poll())
@@ -168,19 +168,19 @@ final class BridgeProbe implements AutoCloseable
         }
         final BridgeStatus bridge = BridgeStatus.parse(connection.response().body());
         final long atNs = clock.nanoTime();
-        if (null != sight)
+        if (null != sample)
         {
             synchronized (intervals)
             {
-                intervals.recordValue(atNs - sight.atNs);
+                intervals.recordValue(atNs - sample.atNs);
             }
         }
-        final SettlementAges current = tracker;
+        final SettlementLatencyTracker current = tracker;
         if (null != current)
         {
             current.onStatus(bridge, atNs);
         }
-        sight = new Sight(bridge, atNs, askedNs);
+        sample = new Sample(bridge, atNs, askedNs);
     }
 
     /** Stops polling and joins the thread, so that its results can be read safely. */

@@ -196,7 +196,7 @@ public final class ClusterBench implements Callable<Integer>
 
     private BenchResult run(final OrderTransport transport, final Load load, final BenchCluster cluster)
     {
-        final ThreadTimes before = cluster.threadTimes();
+        final ThreadCpuSample before = cluster.threadTimes();
         final long startNs = System.nanoTime();
         final BenchResult result =
             load.inFlight > 0 ? closed(transport, load.inFlight, load.name(), durationS) : open(transport, load);
@@ -207,7 +207,7 @@ public final class ClusterBench implements Callable<Integer>
     private BenchResult closed(
         final OrderTransport transport, final int inFlight, final String runId, final long seconds)
     {
-        return new ClosedLoop(inFlight, ACCOUNTS, transport, SystemNanoClock.INSTANCE, newIdleStrategy())
+        return new ClosedLoopRun(inFlight, ACCOUNTS, transport, SystemNanoClock.INSTANCE, newIdleStrategy())
             .run(runId, TimeUnit.SECONDS.toNanos(seconds), ANSWER_TIMEOUT_NS);
     }
 
@@ -216,7 +216,8 @@ public final class ClusterBench implements Callable<Integer>
         final LoadPlan plan = new LoadPlan(load.name(), load.ratePerSecond, TimeUnit.SECONDS.toNanos(1),
             TimeUnit.SECONDS.toNanos(durationS), ACCOUNTS, 0, 0, ANSWER_TIMEOUT_NS);
         final LoadResult result = new LoadRun(
-            plan, System.nanoTime(), transport, SystemNanoClock.INSTANCE, newIdleStrategy(), RowSink.NONE).run();
+            plan, System.nanoTime(), transport, SystemNanoClock.INSTANCE, newIdleStrategy(), OrderEventListener.NONE)
+            .run();
         return new BenchResult(result.ack, result.achievedRatePerSecond(),
             result.unanswered + result.unsent + result.unknown + result.errors + result.rejected(), result.resends);
     }

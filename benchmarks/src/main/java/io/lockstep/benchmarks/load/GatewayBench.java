@@ -106,7 +106,7 @@ public final class GatewayBench implements Callable<Integer>
             book.fund(id, 0);
             book.fillBook(id);
         }
-        try (DepthRace race = new DepthRace(options.gatewayUrl, options.connections, eventLoops))
+        try (DepthBench race = new DepthBench(options.gatewayUrl, options.connections, eventLoops))
         {
             race.gateway(seconds(options.warmUpS));
             race.bare(seconds(options.warmUpS));
@@ -136,7 +136,7 @@ public final class GatewayBench implements Callable<Integer>
                 book.clearBook();
             }
         }
-        final List<String> differences = BalanceCheck.differences(
+        final List<String> differences = BalanceChecker.differences(
             options.clientContext(), options.gatewayUrl, accounts.keys(), options.firstAccountId);
         differences.forEach(System.out::println);
         System.out.println("accounts with other balances than the exchange's: " + differences.size() + " of " +

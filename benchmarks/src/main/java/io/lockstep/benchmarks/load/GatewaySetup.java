@@ -54,7 +54,7 @@ final class GatewaySetup implements AccountSetup
         post(admin, "/api/v1/admin/assets", asset(LoadInstrument.QUOTE_ASSET_ID, LoadInstrument.QUOTE_CODE));
         createInstrument(LoadInstrument.INSTRUMENT_ID, LoadInstrument.SYMBOL);
         final Map<Long, ApiKey> known = null != apiKeysFile && Files.exists(apiKeysFile) ?
-            TraderKeys.read(apiKeysFile) : Map.of();
+            TraderKeyReader.read(apiKeysFile) : Map.of();
         for (long accountId = firstAccountId; accountId < firstAccountId + accounts; accountId++)
         {
             post(admin, "/api/v1/admin/accounts", "accountId=" + accountId);

@@ -84,34 +84,34 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
      * Returns true for a reject: an error with an exchange reject code or a 4xx status. Other errors are gateway
      * failures.
      */
-    boolean isRefused(final int status)
+    boolean isRejected(final int status)
     {
         return !isAccepted && !isUnknown() && (null != reject || status < SERVER_ERRORS);
     }
 
     /** Reports this outcome to the listener. */
-    void tell(final int status, final Flight flight, final FlightListener listener)
+    void report(final int status, final ScheduledCommand command, final CommandOutcomeListener listener)
     {
         if (isAccepted)
         {
-            listener.onAccepted(flight);
+            listener.onAccepted(command);
             for (int i = 0; i < fills; i++)
             {
-                listener.onTrade(flight);
+                listener.onTrade(command);
             }
-            listener.onAnswered(flight, FlightListener.NO_EVENT_SEQ, null);
+            listener.onAnswered(command, CommandOutcomeListener.NO_EVENT_SEQ, null);
         }
         else if (isUnknown())
         {
-            listener.onUnknown(flight);
+            listener.onUnknown(command);
         }
-        else if (isRefused(status))
+        else if (isRejected(status))
         {
-            listener.onAnswered(flight, FlightListener.NO_EVENT_SEQ, rejectCode());
+            listener.onAnswered(command, CommandOutcomeListener.NO_EVENT_SEQ, rejectCode());
         }
         else
         {
-            listener.onError(flight, "status " + status + ", code " + code);
+            listener.onError(command, "status " + status + ", code " + code);
         }
     }
 

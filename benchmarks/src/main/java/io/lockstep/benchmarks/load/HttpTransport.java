@@ -26,13 +26,13 @@ final class HttpTransport implements OrderTransport
         BigDecimal.valueOf(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE).toPlainString();
 
     /** A connection and its command in flight, if any. */
-    private static final class Line
+    private static final class Slot
     {
         private final HttpConnection connection;
-        private Flight flight;
+        private ScheduledCommand command;
         private long sentNs;
 
-        private Line(final HttpConnection connection)
+        private Slot(final HttpConnection connection)
         {
             this.connection = connection;
         }
@@ -41,10 +41,10 @@ final class HttpTransport implements OrderTransport
     private final List<RequestSigner> signers;
     private final String host;
     private final long answerTimeoutNs;
-    private final List<Line> lines = new ArrayList<>();
-    private final ArrayDeque<Line> free = new ArrayDeque<>();
+    private final List<Slot> slots = new ArrayList<>();
+    private final ArrayDeque<Slot> free = new ArrayDeque<>();
     private final Selector selector = openSelector();
-    private FlightListener listener;
+    private CommandOutcomeListener listener;
     private String runId;
 
     /**
@@ -60,9 +60,9 @@ final class HttpTransport implements OrderTransport
         for (int i = 0; i < connections; i++)
         {
             final InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
-            final Line line = new Line(new HttpConnection(address, false, selector));
-            lines.add(line);
-            free.add(line);
+            final Slot slot = new Slot(new HttpConnection(address, false, selector));
+            slots.add(slot);
+            free.add(slot);
         }
     }
 
@@ -79,32 +79,32 @@ final class HttpTransport implements OrderTransport
     }
 
     @Override
-    public void begin(final String newRunId, final FlightListener newListener)
+    public void begin(final String newRunId, final CommandOutcomeListener newListener)
     {
         runId = newRunId;
         listener = newListener;
         // Close connections that the previous run abandoned, so that their late responses are discarded.
-        for (final Line line : lines)
+        for (final Slot slot : slots)
         {
-            if (null != line.flight)
+            if (null != slot.command)
             {
-                release(line);
-                line.connection.close();
+                release(slot);
+                slot.connection.close();
             }
         }
     }
 
     @Override
-    public boolean send(final Flight flight)
+    public boolean send(final ScheduledCommand command)
     {
-        final Line line = free.peek();
-        if (null == line)
+        final Slot slot = free.peek();
+        if (null == slot)
         {
             return false;
         }
         try
         {
-            line.connection.send(request(flight));
+            slot.connection.send(request(command));
         }
         catch (final IOException ex)
         {
@@ -112,21 +112,21 @@ final class HttpTransport implements OrderTransport
             return false;
         }
         free.pop();
-        line.flight = flight;
-        line.sentNs = System.nanoTime();
+        slot.command = command;
+        slot.sentNs = System.nanoTime();
         return true;
     }
 
-    private byte[] request(final Flight flight)
+    private byte[] request(final ScheduledCommand command)
     {
-        final RequestSigner signer = signers.get(flight.accountIndex);
-        final String clientOrderId = LoadPlan.clientOrderId(runId, flight.sequence);
-        final boolean isCancel = OrderKind.CANCEL == flight.kind;
+        final RequestSigner signer = signers.get(command.accountIndex);
+        final String clientOrderId = LoadPlan.clientOrderId(runId, command.sequence);
+        final boolean isCancel = OrderKind.CANCEL == command.kind;
         final String params = isCancel ?
             "symbol=" + LoadInstrument.HTTP_SYMBOL + "&origClientOrderId=" + clientOrderId :
-            "symbol=" + LoadInstrument.HTTP_SYMBOL + "&side=" + (Side.BUY == flight.side ? "BUY" : "SELL") +
+            "symbol=" + LoadInstrument.HTTP_SYMBOL + "&side=" + (Side.BUY == command.side ? "BUY" : "SELL") +
             "&type=LIMIT&timeInForce=GTC&quantity=" + QUANTITY +
-            "&price=" + BigDecimal.valueOf(flight.price, LoadInstrument.PRICE_SCALE).toPlainString() +
+            "&price=" + BigDecimal.valueOf(command.price, LoadInstrument.PRICE_SCALE).toPlainString() +
             "&newClientOrderId=" + clientOrderId;
         final String signed = signer.sign(params + "&timestamp=" + System.currentTimeMillis());
         final String head = (isCancel ? "DELETE /api/v3/order?" + signed : "POST /api/v3/order") +
@@ -140,18 +140,18 @@ final class HttpTransport implements OrderTransport
     @Override
     public int poll()
     {
-        if (free.size() == lines.size())
+        if (free.size() == slots.size())
         {
             return 0;
         }
         select();
         final long nowNs = System.nanoTime();
         int workCount = 0;
-        for (final Line line : lines)
+        for (final Slot slot : slots)
         {
-            if (null != line.flight)
+            if (null != slot.command)
             {
-                workCount += line.connection.isReady() ? poll(line) : giveUp(line, nowNs);
+                workCount += slot.connection.isReady() ? poll(slot) : expire(slot, nowNs);
             }
         }
         return workCount;
@@ -169,44 +169,44 @@ final class HttpTransport implements OrderTransport
         }
     }
 
-    private int poll(final Line line)
+    private int poll(final Slot slot)
     {
         try
         {
-            if (line.connection.poll())
+            if (slot.connection.poll())
             {
-                final int status = line.connection.response().status();
-                final HttpReply reply = HttpReply.parse(status, line.connection.response().body());
-                reply.tell(status, release(line), listener);
+                final int status = slot.connection.response().status();
+                final HttpReply reply = HttpReply.parse(status, slot.connection.response().body());
+                reply.report(status, release(slot), listener);
                 return 1;
             }
         }
         catch (final IOException ex)
         {
-            line.connection.close();
-            listener.onError(release(line), ex.toString());
+            slot.connection.close();
+            listener.onError(release(slot), ex.toString());
             return 1;
         }
-        return giveUp(line, System.nanoTime());
+        return expire(slot, System.nanoTime());
     }
 
-    private int giveUp(final Line line, final long nowNs)
+    private int expire(final Slot slot, final long nowNs)
     {
-        if (nowNs - line.sentNs <= answerTimeoutNs)
+        if (nowNs - slot.sentNs <= answerTimeoutNs)
         {
             return 0;
         }
-        line.connection.close();
-        listener.onUnknown(release(line));
+        slot.connection.close();
+        listener.onUnknown(release(slot));
         return 1;
     }
 
-    private Flight release(final Line line)
+    private ScheduledCommand release(final Slot slot)
     {
-        final Flight flight = line.flight;
-        line.flight = null;
-        free.push(line);
-        return flight;
+        final ScheduledCommand command = slot.command;
+        slot.command = null;
+        free.push(slot);
+        return command;
     }
 
     @Override
@@ -218,7 +218,7 @@ final class HttpTransport implements OrderTransport
     @Override
     public void close()
     {
-        lines.forEach((line) -> CloseHelper.quietClose(line.connection));
+        slots.forEach((slot) -> CloseHelper.quietClose(slot.connection));
         CloseHelper.quietClose(selector);
     }
 }

@@ -153,7 +153,7 @@ public final class IsolationBench implements Callable<Integer>
         {
             final LoadSession.Outcome outcome = session.run(options.rate);
             scenario.answers.add(outcome.answers());
-            scenario.rejected += outcome.refused();
+            scenario.rejected += outcome.rejectCount();
             outcome.voidReasons().forEach((reason) -> faults.add(scenario.name + ": " + reason));
         }
         finally

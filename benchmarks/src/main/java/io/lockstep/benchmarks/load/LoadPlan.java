@@ -23,13 +23,13 @@ record LoadPlan(
 {
     long warmUpOrders()
     {
-        return Pace.count(ratePerSecond, warmUpNs);
+        return SendSchedule.count(ratePerSecond, warmUpNs);
     }
 
     /** The total number of orders, including the warm-up. */
     long orders()
     {
-        return Pace.count(ratePerSecond, warmUpNs + durationNs);
+        return SendSchedule.count(ratePerSecond, warmUpNs + durationNs);
     }
 
     static String clientOrderId(final String runId, final long sequence)

@@ -59,7 +59,7 @@ final class LoadResult
     /** Commands that the client library resent. */
     long resends;
     /** The highest event sequence number in any response. */
-    long maxEventSeq = FlightListener.NO_EVENT_SEQ;
+    long maxEventSeq = CommandOutcomeListener.NO_EVENT_SEQ;
     /** From the first measured order's scheduled time until the last order was sent; at least the planned duration. */
     long sendTimeNs;
 

@@ -12,28 +12,28 @@ import java.util.concurrent.TimeUnit;
  * avoids coordinated omission: a stall of the exchange shows in the latency of every order scheduled during it.
  * Single-threaded; use one instance per run.
  */
-final class LoadRun implements FlightListener
+final class LoadRun implements CommandOutcomeListener
 {
     private static final int SEND_BATCH = 64;
     private static final int MAX_ERROR_MESSAGES = 5;
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LoadPlan plan;
-    private final Pace pace;
+    private final SendSchedule schedule;
     private final OrderTransport transport;
     private final NanoClock clock;
     private final IdleStrategy idle;
-    private final RowSink rows;
-    private final OrderMix mix;
+    private final OrderEventListener rows;
+    private final OrderMixGenerator mix;
     private final LoadResult result;
     private final long warmUpOrders;
     private final long orders;
     /** Cancels that are not due yet, in schedule order. */
-    private final ArrayDeque<Flight> cancels = new ArrayDeque<>();
+    private final ArrayDeque<ScheduledCommand> cancels = new ArrayDeque<>();
     /** Cancels that are due and whose order has been accepted. */
-    private final ArrayDeque<Flight> dueCancels = new ArrayDeque<>();
-    private final ArrayDeque<Flight> free = new ArrayDeque<>();
-    private Flight nextOrder;
+    private final ArrayDeque<ScheduledCommand> dueCancels = new ArrayDeque<>();
+    private final ArrayDeque<ScheduledCommand> free = new ArrayDeque<>();
+    private ScheduledCommand nextOrder;
     private long nextSequence;
     private long inFlight;
     private long lastSentNs;
@@ -48,15 +48,15 @@ final class LoadRun implements FlightListener
         final OrderTransport transport,
         final NanoClock clock,
         final IdleStrategy idle,
-        final RowSink rows)
+        final OrderEventListener rows)
     {
         this.plan = plan;
-        this.pace = new Pace(startNs, plan.ratePerSecond());
+        this.schedule = new SendSchedule(startNs, plan.ratePerSecond());
         this.transport = transport;
         this.clock = clock;
         this.idle = idle;
         this.rows = rows;
-        this.mix = new OrderMix(plan.accounts(), plan.restPercent());
+        this.mix = new OrderMixGenerator(plan.accounts(), plan.restPercent());
         this.result = new LoadResult(plan);
         result.ackByMinute = new MinuteHistograms(startNs);
         this.warmUpOrders = plan.warmUpOrders();
@@ -68,7 +68,7 @@ final class LoadRun implements FlightListener
     {
         final long resendsBefore = transport.resendCount();
         transport.begin(plan.runId(), this);
-        lastSentNs = pace.startNs();
+        lastSentNs = schedule.startNs();
         prepareOrder();
         long nowNs = clock.nanoTime();
         while ((isSending() || inFlight > 0) && nowNs - deadlineNs() < 0)
@@ -90,7 +90,7 @@ final class LoadRun implements FlightListener
 
     private long deadlineNs()
     {
-        final long lastDueNs = pace.intendedNs(orders) + plan.cancelAfterNs();
+        final long lastDueNs = schedule.intendedNs(orders) + plan.cancelAfterNs();
         return (isSending() ? lastDueNs : Math.max(lastDueNs, lastSentNs) + GRACE_NS) + plan.answerTimeoutNs();
     }
 
@@ -100,19 +100,19 @@ final class LoadRun implements FlightListener
         int count = 0;
         while (count < SEND_BATCH)
         {
-            final Flight flight = earliest();
-            if (null == flight || nowNs - flight.intendedNs < 0)
+            final ScheduledCommand command = earliest();
+            if (null == command || nowNs - command.intendedNs < 0)
             {
                 break;
             }
-            if (!transport.send(flight))
+            if (!transport.send(command))
             {
                 result.backPressured++;
                 break;
             }
             inFlight++;
             count++;
-            onSent(flight);
+            onSent(command);
         }
         return count;
     }
@@ -125,7 +125,7 @@ final class LoadRun implements FlightListener
     {
         while (!cancels.isEmpty() && nowNs - cancels.peek().intendedNs >= 0)
         {
-            final Flight cancel = cancels.remove();
+            final ScheduledCommand cancel = cancels.remove();
             if (cancel.isHeld)
             {
                 cancel.isOverdue = true;
@@ -137,9 +137,9 @@ final class LoadRun implements FlightListener
         }
     }
 
-    private void onDue(final Flight cancel)
+    private void onDue(final ScheduledCommand cancel)
     {
-        if (cancel.isPointless)
+        if (cancel.isSkipped)
         {
             free.push(cancel);
         }
@@ -149,9 +149,9 @@ final class LoadRun implements FlightListener
         }
     }
 
-    private Flight earliest()
+    private ScheduledCommand earliest()
     {
-        final Flight cancel = dueCancels.peek();
+        final ScheduledCommand cancel = dueCancels.peek();
         if (null == nextOrder || null == cancel)
         {
             return null == cancel ? nextOrder : cancel;
@@ -159,28 +159,28 @@ final class LoadRun implements FlightListener
         return cancel.intendedNs - nextOrder.intendedNs < 0 ? cancel : nextOrder;
     }
 
-    private void onSent(final Flight flight)
+    private void onSent(final ScheduledCommand command)
     {
         lastSentNs = clock.nanoTime();
-        if (OrderKind.CANCEL == flight.kind)
+        if (OrderKind.CANCEL == command.kind)
         {
             dueCancels.remove();
-            result.cancelsSent += flight.isMeasured ? 1 : 0;
+            result.cancelsSent += command.isMeasured ? 1 : 0;
             return;
         }
-        if (flight.isMeasured)
+        if (command.isMeasured)
         {
             result.sent++;
-            result.sendDelay.recordValue(Math.max(0, lastSentNs - flight.intendedNs));
-            result.sendTimeNs = Math.max(plan.durationNs(), lastSentNs - pace.intendedNs(warmUpOrders));
+            result.sendDelay.recordValue(Math.max(0, lastSentNs - command.intendedNs));
+            result.sendTimeNs = Math.max(plan.durationNs(), lastSentNs - schedule.intendedNs(warmUpOrders));
         }
         else
         {
             result.warmUpSent++;
         }
-        if (OrderKind.REST == flight.kind)
+        if (OrderKind.REST == command.kind)
         {
-            addCancel(flight);
+            addCancel(command);
         }
         nextSequence++;
         prepareOrder();
@@ -193,14 +193,14 @@ final class LoadRun implements FlightListener
         {
             nextOrder = take();
             mix.next(nextSequence, nextOrder);
-            nextOrder.intendedNs = pace.intendedNs(nextSequence);
+            nextOrder.intendedNs = schedule.intendedNs(nextSequence);
             nextOrder.isMeasured = nextSequence >= warmUpOrders;
         }
     }
 
-    private void addCancel(final Flight order)
+    private void addCancel(final ScheduledCommand order)
     {
-        final Flight cancel = take();
+        final ScheduledCommand cancel = take();
         cancel.kind = OrderKind.CANCEL;
         cancel.sequence = order.sequence;
         cancel.intendedNs = order.intendedNs + plan.cancelAfterNs();
@@ -211,46 +211,46 @@ final class LoadRun implements FlightListener
         cancels.add(cancel);
     }
 
-    private Flight take()
+    private ScheduledCommand take()
     {
-        final Flight flight = free.isEmpty() ? new Flight() : free.pop();
-        flight.isAccepted = false;
-        flight.isTraded = false;
-        flight.cancel = null;
-        flight.isHeld = false;
-        flight.isOverdue = false;
-        flight.isPointless = false;
-        return flight;
+        final ScheduledCommand command = free.isEmpty() ? new ScheduledCommand() : free.pop();
+        command.isAccepted = false;
+        command.isTraded = false;
+        command.cancel = null;
+        command.isHeld = false;
+        command.isOverdue = false;
+        command.isSkipped = false;
+        return command;
     }
 
-    private void land(final Flight flight)
+    private void complete(final ScheduledCommand command)
     {
         inFlight--;
-        final Flight cancel = flight.cancel;
+        final ScheduledCommand cancel = command.cancel;
         if (null != cancel)
         {
             cancel.isHeld = false;
-            cancel.isPointless = !flight.isAccepted;
+            cancel.isSkipped = !command.isAccepted;
             if (cancel.isOverdue)
             {
                 onDue(cancel);
             }
         }
-        free.push(flight);
+        free.push(command);
     }
 
     @Override
-    public void onAccepted(final Flight flight)
+    public void onAccepted(final ScheduledCommand command)
     {
-        if (flight.isAccepted)
+        if (command.isAccepted)
         {
             return;
         }
-        flight.isAccepted = true;
-        if (flight.isMeasured)
+        command.isAccepted = true;
+        if (command.isMeasured)
         {
-            final long latencyNs = clock.nanoTime() - flight.intendedNs;
-            if (OrderKind.CANCEL == flight.kind)
+            final long latencyNs = clock.nanoTime() - command.intendedNs;
+            if (OrderKind.CANCEL == command.kind)
             {
                 result.cancelled++;
                 result.cancel.recordValue(latencyNs);
@@ -259,60 +259,60 @@ final class LoadRun implements FlightListener
             {
                 result.accepted++;
                 result.ack.recordValue(latencyNs);
-                result.ackByMinute.record(flight.intendedNs, latencyNs);
+                result.ackByMinute.record(command.intendedNs, latencyNs);
             }
         }
     }
 
     @Override
-    public void onTrade(final Flight flight)
+    public void onTrade(final ScheduledCommand command)
     {
-        if (flight.isMeasured)
+        if (command.isMeasured)
         {
             result.trades++;
-            if (!flight.isTraded)
+            if (!command.isTraded)
             {
-                result.trade.recordValue(clock.nanoTime() - flight.intendedNs);
+                result.trade.recordValue(clock.nanoTime() - command.intendedNs);
             }
         }
-        flight.isTraded = true;
+        command.isTraded = true;
     }
 
     @Override
-    public void onAnswered(final Flight flight, final long eventSeq, final String rejectCode)
+    public void onAnswered(final ScheduledCommand command, final long eventSeq, final String rejectCode)
     {
         result.maxEventSeq = Math.max(result.maxEventSeq, eventSeq);
-        final boolean isCancel = OrderKind.CANCEL == flight.kind;
+        final boolean isCancel = OrderKind.CANCEL == command.kind;
         if (null == rejectCode)
         {
-            if (flight.isMeasured && !isCancel && NO_EVENT_SEQ != eventSeq)
+            if (command.isMeasured && !isCancel && NO_EVENT_SEQ != eventSeq)
             {
-                rows.onOrder(eventSeq, flight.intendedNs);
+                rows.onOrder(eventSeq, command.intendedNs);
             }
         }
-        else if (flight.isMeasured)
+        else if (command.isMeasured)
         {
             final Map<String, Long> rejects = isCancel ? result.cancelRejects : result.rejects;
             rejects.merge(rejectCode, 1L, Long::sum);
         }
-        land(flight);
+        complete(command);
     }
 
     @Override
-    public void onUnknown(final Flight flight)
+    public void onUnknown(final ScheduledCommand command)
     {
         result.unknown++;
-        land(flight);
+        complete(command);
     }
 
     @Override
-    public void onError(final Flight flight, final String message)
+    public void onError(final ScheduledCommand command, final String message)
     {
         result.errors++;
         if (result.errorMessages.size() < MAX_ERROR_MESSAGES)
         {
-            result.errorMessages.add(flight.kind + " " + flight.sequence + ": " + message);
+            result.errorMessages.add(command.kind + " " + command.sequence + ": " + message);
         }
-        land(flight);
+        complete(command);
     }
 }

@@ -36,7 +36,7 @@ final class LoadSession implements AutoCloseable
      * The outcome of one run.
      *
      * @param voidReasons why the results are invalid; empty for a valid run.
-     * @param refused number of rejected orders and cancels.
+     * @param rejectCount number of rejected orders and cancels.
      * @param catchUpNs from the last response until the bridge caught up; -1 on timeout, 0 if not measured.
      * @param answers latency from an order's scheduled time to its first response, in nanoseconds.
      * @param ages latency from a trade to its delivery to a subscriber, in nanoseconds; null without subscribers.
@@ -44,7 +44,7 @@ final class LoadSession implements AutoCloseable
     record Outcome(
         ResultLines lines,
         List<String> voidReasons,
-        long refused,
+        long rejectCount,
         long catchUpNs,
         Histogram answers,
         Histogram ages)
@@ -56,9 +56,9 @@ final class LoadSession implements AutoCloseable
             {
                 return String.join("; ", voidReasons);
             }
-            if (refused > 0)
+            if (rejectCount > 0)
             {
-                return refused + " refused";
+                return rejectCount + " refused";
             }
             if (catchUpNs < 0 || catchUpNs > CATCH_UP_LIMIT_NS)
             {
@@ -75,7 +75,7 @@ final class LoadSession implements AutoCloseable
     private OrderTransport transport;
     private BridgeProbe probe;
     private OrderEventTail tail;
-    private StreamReaders readers;
+    private TradeStreamSubscribers readers;
     private int runCount;
 
     /** @param options must have been validated. */
@@ -112,7 +112,7 @@ final class LoadSession implements AutoCloseable
         if (options.readers > 0)
         {
             progress.println("connecting " + options.readers + " readers");
-            readers = new StreamReaders(options.gatewayUrl, options.readers);
+            readers = new TradeStreamSubscribers(options.gatewayUrl, options.readers);
         }
         if (options.isUsingBridge())
         {
@@ -124,7 +124,7 @@ final class LoadSession implements AutoCloseable
         {
             progress.println("following the event stream");
             tail = new OrderEventTail(options.tailContext(), options.idleStrategy());
-            tail.start(probe.sight().bridge().tailEventSeq(), TAIL_TIMEOUT_NS);
+            tail.start(probe.sample().bridge().tailEventSeq(), TAIL_TIMEOUT_NS);
         }
     }
 
@@ -143,15 +143,15 @@ final class LoadSession implements AutoCloseable
 
         final long startedMs = System.currentTimeMillis();
         final long startNs = System.nanoTime() + START_DELAY_NS;
-        final SettlementAges ages = options.isTimingRows ? new SettlementAges(startNs) : null;
-        final RowTracker rows = null == ages ? null : ages.rows();
+        final SettlementLatencyTracker ages = options.isTimingRows ? new SettlementLatencyTracker(startNs) : null;
+        final StoreLatencyTracker rows = null == ages ? null : ages.rows();
         if (null != ages)
         {
             probe.tracker(ages);
         }
         if (null != tail)
         {
-            tail.watch(runId, new Pace(startNs, ratePerSecond), plan.warmUpOrders(), ages);
+            tail.watch(runId, new SendSchedule(startNs, ratePerSecond), plan.warmUpOrders(), ages);
         }
         if (null != readers)
         {
@@ -159,7 +159,7 @@ final class LoadSession implements AutoCloseable
         }
         final LoadResult result = new LoadRun(
             plan, startNs, transport, SystemNanoClock.INSTANCE, options.idleStrategy(),
-            null == ages || null != tail ? RowSink.NONE : ages).run();
+            null == ages || null != tail ? OrderEventListener.NONE : ages).run();
         final long endedNs = System.nanoTime();
         final long endedMs = System.currentTimeMillis();
 
@@ -177,7 +177,7 @@ final class LoadSession implements AutoCloseable
         final long catchUpNs = null == probe ? 0 : settle(result, ages, endedNs, lines, voidReasons);
         if (null != options.histogramFile)
         {
-            HistogramFile.write(
+            HistogramLogFile.write(
                 options.histogramFile, runId + ", " + ratePerSecond + " orders/s over " + options.transport,
                 startedMs, endedMs, histograms(result, rows, readers));
             lines.add("histogram", options.histogramFile.toString());
@@ -192,10 +192,10 @@ final class LoadSession implements AutoCloseable
         {
             lines.add("void_reason", String.join("; ", voidReasons));
         }
-        final long refused = result.rejected() +
+        final long rejectCount = result.rejected() +
             result.cancelRejects.values().stream().mapToLong(Long::longValue).sum();
         return new Outcome(
-            lines, voidReasons, refused, catchUpNs, result.ack, null == readers ? null : readers.ages());
+            lines, voidReasons, rejectCount, catchUpNs, result.ack, null == readers ? null : readers.ages());
     }
 
     /**
@@ -204,7 +204,7 @@ final class LoadSession implements AutoCloseable
      */
     private long settle(
         final LoadResult result,
-        final SettlementAges ages,
+        final SettlementLatencyTracker ages,
         final long endedNs,
         final ResultLines lines,
         final List<String> voidReasons)
@@ -213,7 +213,7 @@ final class LoadSession implements AutoCloseable
         final long lastEventSeq = null == tail ? result.maxEventSeq : tail.eventSeq();
         final long doneNs = probe.awaitCaughtUp(lastEventSeq, CATCH_UP_TIMEOUT_NS);
         final long catchUpNs = doneNs < 0 ? -1 : Math.max(0, doneNs - endedNs);
-        lines.add("bridge_event_seq", probe.sight().bridge().cqlEventSeq());
+        lines.add("bridge_event_seq", probe.sample().bridge().cqlEventSeq());
         if (catchUpNs < 0)
         {
             voidReasons.add("the bridge did not catch up");
@@ -242,7 +242,7 @@ final class LoadSession implements AutoCloseable
         return catchUpNs;
     }
 
-    private static long seen(final RowTracker rows)
+    private static long seen(final StoreLatencyTracker rows)
     {
         return rows.missing() + rows.rows().getTotalCount();
     }
@@ -262,7 +262,7 @@ final class LoadSession implements AutoCloseable
     }
 
     private static Map<String, Histogram> histograms(
-        final LoadResult result, final RowTracker rows, final StreamReaders readers)
+        final LoadResult result, final StoreLatencyTracker rows, final TradeStreamSubscribers readers)
     {
         final Map<String, Histogram> histograms = new LinkedHashMap<>();
         histograms.put("ack", result.ack);
@@ -281,7 +281,7 @@ final class LoadSession implements AutoCloseable
     }
 
     private LatencyPlot plot(
-        final LoadPlan plan, final LoadResult result, final RowTracker rows, final boolean isValid)
+        final LoadPlan plan, final LoadResult result, final StoreLatencyTracker rows, final boolean isValid)
     {
         final LatencyPlot plot = new LatencyPlot(
             plan.ratePerSecond() + " orders/s over " + options.transport + " for " + options.durationS + " s" +

@@ -24,7 +24,7 @@ final class OrderEventTail implements AutoCloseable
     private static final long NONE = -1;
 
     /** The run whose orders are reported, and their receiver. */
-    private record Watch(String prefix, Pace pace, long firstSequence, RowSink rows)
+    private record Watch(String prefix, SendSchedule schedule, long firstSequence, OrderEventListener rows)
     {
     }
 
@@ -68,9 +68,9 @@ final class OrderEventTail implements AutoCloseable
      *
      * @param firstSequence index of the first measured order.
      */
-    void watch(final String runId, final Pace pace, final long firstSequence, final RowSink rows)
+    void watch(final String runId, final SendSchedule schedule, final long firstSequence, final OrderEventListener rows)
     {
-        watch = new Watch(runId + '-', pace, firstSequence, rows);
+        watch = new Watch(runId + '-', schedule, firstSequence, rows);
     }
 
     /** The sequence number of the last event read. */
@@ -119,7 +119,7 @@ final class OrderEventTail implements AutoCloseable
         {
             if (NONE != sequence)
             {
-                current.rows.onOrder(newEventSeq, current.pace.intendedNs(sequence));
+                current.rows.onOrder(newEventSeq, current.schedule.intendedNs(sequence));
             }
             sequence = NONE;
         }

@@ -4,14 +4,14 @@ package io.lockstep.benchmarks.load;
 interface OrderTransport extends AutoCloseable
 {
     /** Begins a run. {@code runId} is the prefix of its client order ids. */
-    void begin(String runId, FlightListener listener);
+    void begin(String runId, CommandOutcomeListener listener);
 
     /**
      * Sends a command, and holds it until it is answered.
      *
      * @return false on back pressure: nothing was sent, so poll and retry.
      */
-    boolean send(Flight flight);
+    boolean send(ScheduledCommand command);
 
     /** Delivers responses to the listener, and returns the work count. */
     int poll();

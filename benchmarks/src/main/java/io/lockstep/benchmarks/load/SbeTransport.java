@@ -16,11 +16,11 @@ import org.agrona.collections.Long2ObjectHashMap;
 /** Sends the load's orders over one SBE session. Unsolicited reports, such as fills of resting orders, are ignored. */
 final class SbeTransport implements OrderTransport, ExchangeListener
 {
-    private final Long2ObjectHashMap<Flight> flights = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<ScheduledCommand> commands = new Long2ObjectHashMap<>();
     private final OrderRequest request = new OrderRequest();
     private final long firstAccountId;
     private final ExchangeClient client;
-    private FlightListener listener;
+    private CommandOutcomeListener listener;
     private String runId;
 
     /** Opens the session, and blocks until it is connected. This constructor sets the context's listener. */
@@ -31,20 +31,20 @@ final class SbeTransport implements OrderTransport, ExchangeListener
     }
 
     @Override
-    public void begin(final String newRunId, final FlightListener newListener)
+    public void begin(final String newRunId, final CommandOutcomeListener newListener)
     {
         runId = newRunId;
         listener = newListener;
-        flights.clear();
+        commands.clear();
     }
 
     @Override
-    public boolean send(final Flight flight)
+    public boolean send(final ScheduledCommand command)
     {
-        final long accountId = firstAccountId + flight.accountIndex;
-        final String clientOrderId = LoadPlan.clientOrderId(runId, flight.sequence);
+        final long accountId = firstAccountId + command.accountIndex;
+        final String clientOrderId = LoadPlan.clientOrderId(runId, command.sequence);
         final long correlationId;
-        if (OrderKind.CANCEL == flight.kind)
+        if (OrderKind.CANCEL == command.kind)
         {
             correlationId = client.cancelOrder(
                 accountId, LoadInstrument.INSTRUMENT_ID, ExchangeClient.NULL_ID, clientOrderId);
@@ -54,10 +54,10 @@ final class SbeTransport implements OrderTransport, ExchangeListener
             correlationId = client.newOrder(request.reset()
                 .accountId(accountId)
                 .instrumentId(LoadInstrument.INSTRUMENT_ID)
-                .side(flight.side)
+                .side(command.side)
                 .orderType(OrderType.LIMIT)
                 .timeInForce(TimeInForce.GTC)
-                .price(flight.price)
+                .price(command.price)
                 .quantity(LoadInstrument.QUANTITY)
                 .clientOrderId(clientOrderId));
         }
@@ -65,7 +65,7 @@ final class SbeTransport implements OrderTransport, ExchangeListener
         {
             return false;
         }
-        flights.put(correlationId, flight);
+        commands.put(correlationId, command);
         return true;
     }
 
@@ -84,20 +84,20 @@ final class SbeTransport implements OrderTransport, ExchangeListener
     @Override
     public void onExecutionReport(final ExecutionReportDecoder report)
     {
-        final Flight flight = flights.get(report.correlationId());
-        if (null == flight)
+        final ScheduledCommand command = commands.get(report.correlationId());
+        if (null == command)
         {
             return;
         }
-        listener.onAccepted(flight);
+        listener.onAccepted(command);
         if (ExecType.TRADE == report.execType())
         {
-            listener.onTrade(flight);
+            listener.onTrade(command);
         }
         if (Bool.TRUE == report.lastOfCommand())
         {
-            flights.remove(report.correlationId());
-            listener.onAnswered(flight, report.eventSeq(), null);
+            commands.remove(report.correlationId());
+            listener.onAnswered(command, report.eventSeq(), null);
         }
     }
 
@@ -109,28 +109,28 @@ final class SbeTransport implements OrderTransport, ExchangeListener
     @Override
     public void onCommandResult(final CommandResultDecoder result)
     {
-        final Flight flight = flights.remove(result.correlationId());
-        if (null == flight)
+        final ScheduledCommand command = commands.remove(result.correlationId());
+        if (null == command)
         {
             return;
         }
         if (RejectCode.NONE == result.code())
         {
-            listener.onError(flight, "answered by a result without a reject code");
+            listener.onError(command, "answered by a result without a reject code");
         }
         else
         {
-            listener.onAnswered(flight, result.eventSeq(), result.code().name());
+            listener.onAnswered(command, result.eventSeq(), result.code().name());
         }
     }
 
     @Override
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
-        final Flight flight = flights.remove(correlationId);
-        if (null != flight)
+        final ScheduledCommand command = commands.remove(correlationId);
+        if (null != command)
         {
-            listener.onUnknown(flight);
+            listener.onUnknown(command);
         }
     }
 
@@ -138,7 +138,7 @@ final class SbeTransport implements OrderTransport, ExchangeListener
     public void close()
     {
         // Closing abandons the commands in flight. The run has already counted them as unanswered.
-        flights.clear();
+        commands.clear();
         client.close();
     }
 }

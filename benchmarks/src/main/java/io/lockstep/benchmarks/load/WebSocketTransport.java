@@ -47,11 +47,11 @@ final class WebSocketTransport implements OrderTransport
     private final Map<Long, Sent> waiting = new LinkedHashMap<>();
     private final List<RequestSigner> signers;
     private final long answerTimeoutNs;
-    private FlightListener listener;
+    private CommandOutcomeListener listener;
     private String runId;
     private long nextId;
 
-    private record Sent(Flight flight, long timeNs)
+    private record Sent(ScheduledCommand command, long timeNs)
     {
     }
 
@@ -126,7 +126,7 @@ final class WebSocketTransport implements OrderTransport
     }
 
     @Override
-    public void begin(final String newRunId, final FlightListener newListener)
+    public void begin(final String newRunId, final CommandOutcomeListener newListener)
     {
         runId = newRunId;
         listener = newListener;
@@ -135,7 +135,7 @@ final class WebSocketTransport implements OrderTransport
     }
 
     @Override
-    public boolean send(final Flight flight)
+    public boolean send(final ScheduledCommand command)
     {
         final long id = nextId++;
         final Channel channel = channels.get((int)(id % channels.size()));
@@ -143,23 +143,23 @@ final class WebSocketTransport implements OrderTransport
         {
             return false;
         }
-        waiting.put(id, new Sent(flight, System.nanoTime()));
-        channel.writeAndFlush(new TextWebSocketFrame(request(id, flight)));
+        waiting.put(id, new Sent(command, System.nanoTime()));
+        channel.writeAndFlush(new TextWebSocketFrame(request(id, command)));
         return true;
     }
 
     /** The signature covers the parameters sorted by name, so they are written in that order. */
-    private String request(final long id, final Flight flight)
+    private String request(final long id, final ScheduledCommand command)
     {
-        final RequestSigner signer = signers.get(flight.accountIndex);
-        final String clientOrderId = LoadPlan.clientOrderId(runId, flight.sequence);
-        final boolean isCancel = OrderKind.CANCEL == flight.kind;
+        final RequestSigner signer = signers.get(command.accountIndex);
+        final String clientOrderId = LoadPlan.clientOrderId(runId, command.sequence);
+        final boolean isCancel = OrderKind.CANCEL == command.kind;
         final String timestamp = "timestamp=" + System.currentTimeMillis();
         final String signed = signer.sign("apiKey=" + signer.key() + (isCancel ?
             "&origClientOrderId=" + clientOrderId + "&symbol=" + LoadInstrument.HTTP_SYMBOL + '&' + timestamp :
             "&newClientOrderId=" + clientOrderId +
-            "&price=" + BigDecimal.valueOf(flight.price, LoadInstrument.PRICE_SCALE).toPlainString() +
-            "&quantity=" + QUANTITY + "&side=" + (Side.BUY == flight.side ? "BUY" : "SELL") +
+            "&price=" + BigDecimal.valueOf(command.price, LoadInstrument.PRICE_SCALE).toPlainString() +
+            "&quantity=" + QUANTITY + "&side=" + (Side.BUY == command.side ? "BUY" : "SELL") +
             "&symbol=" + LoadInstrument.HTTP_SYMBOL + "&timeInForce=GTC&" + timestamp + "&type=LIMIT"));
         return "{\"id\":" + id + ",\"method\":\"order." + (isCancel ? "cancel" : "place") + "\",\"params\":{\"" +
             signed.replace("=", "\":\"").replace("&", "\",\"") + "\"}}";
@@ -174,10 +174,10 @@ final class WebSocketTransport implements OrderTransport
             workCount++;
             onAnswer(answer);
         }
-        return workCount + giveUp();
+        return workCount + expire();
     }
 
-    private int giveUp()
+    private int expire()
     {
         if (waiting.isEmpty())
         {
@@ -189,7 +189,7 @@ final class WebSocketTransport implements OrderTransport
             return 0;
         }
         waiting.remove(oldest.getKey());
-        listener.onUnknown(oldest.getValue().flight());
+        listener.onUnknown(oldest.getValue().command());
         return 1;
     }
 
@@ -203,7 +203,7 @@ final class WebSocketTransport implements OrderTransport
             if (null != sent)
             {
                 final int status = (int)idAndStatus[1];
-                HttpReply.parse(status, answer).tell(status, sent.flight(), listener);
+                HttpReply.parse(status, answer).report(status, sent.command(), listener);
             }
         }
         catch (final IOException ex)
@@ -213,7 +213,7 @@ final class WebSocketTransport implements OrderTransport
                 throw new IllegalStateException(
                     "message is not a response to a request: " + new String(answer, StandardCharsets.UTF_8), ex);
             }
-            listener.onError(sent.flight(), ex.toString());
+            listener.onError(sent.command(), ex.toString());
         }
     }
 

@@ -24,12 +24,12 @@ record Dashboard(String title, List<Panel> panels)
     record Panel(String title, String unit, List<Map.Entry<String, String>> targets)
     {
         /** Runs the panel's queries, and returns the data to plot. */
-        TimePlot.Panel fill(final Figures figures) throws IOException, InterruptedException
+        TimePlot.Panel fill(final PrometheusClient figures) throws IOException, InterruptedException
         {
             final List<TimePlot.Line> lines = new ArrayList<>();
             for (final Map.Entry<String, String> target : targets)
             {
-                for (final Figures.Series series : figures.ask(target.getValue()))
+                for (final PrometheusClient.Series series : figures.ask(target.getValue()))
                 {
                     lines.add(new TimePlot.Line(legend(target.getKey(), series.labels()), series.values()));
                 }

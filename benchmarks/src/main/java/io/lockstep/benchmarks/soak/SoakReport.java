@@ -90,7 +90,7 @@ public final class SoakReport implements Callable<Integer>
     public Integer call() throws IOException, InterruptedException
     {
         final long nowS = System.currentTimeMillis() / 1000;
-        final Figures figures = new Figures(prometheus, nowS - minutes * 60, nowS);
+        final PrometheusClient figures = new PrometheusClient(prometheus, nowS - minutes * 60, nowS);
         final List<TimePlot.Panel> essential = new ArrayList<>();
         Files.createDirectories(out);
         for (final String name : DASHBOARDS)
@@ -109,18 +109,18 @@ public final class SoakReport implements Callable<Integer>
     }
 
     private void write(
-        final String name, final String title, final Figures figures, final List<TimePlot.Panel> panels)
+        final String name, final String title, final PrometheusClient figures, final List<TimePlot.Panel> panels)
         throws IOException
     {
         Files.writeString(out.resolve(name + ".svg"), TimePlot.draw(title, figures.minutes(), panels));
         print.println("picture: " + out.resolve(name + ".svg"));
     }
 
-    private boolean isCalm(final Figures figures) throws IOException, InterruptedException
+    private boolean isCalm(final PrometheusClient figures) throws IOException, InterruptedException
     {
         boolean isCalm = true;
         final var fired = new TreeMap<String, String>();
-        for (final Figures.Series series : figures.ask(
+        for (final PrometheusClient.Series series : figures.ask(
             "max by (alertname, severity) (ALERTS{alertstate=\"firing\"})"))
         {
             final int[] points = IntStream.range(0, series.values().length)
@@ -131,7 +131,7 @@ public final class SoakReport implements Callable<Integer>
                 Locale.ROOT, "for %.0f min, from minute %.0f to %.0f",
                 points.length * minutesAPoint, points[0] * minutesAPoint, last * minutesAPoint));
             isCalm &= !isSteady &&
-                (!"critical".equals(series.labels().get("severity")) || Growth.isEarly(last, series.values()));
+                (!"critical".equals(series.labels().get("severity")) || MetricGrowth.isEarly(last, series.values()));
         }
         fired.forEach((alert, when) -> print.println("alert: " + alert + " " + when));
         if (fired.isEmpty())
@@ -141,14 +141,14 @@ public final class SoakReport implements Callable<Integer>
         return isCalm;
     }
 
-    private boolean isFlat(final Figures figures) throws IOException, InterruptedException
+    private boolean isFlat(final PrometheusClient figures) throws IOException, InterruptedException
     {
         boolean isFlat = true;
         for (final Limit limit : LIMITS)
         {
-            for (final Figures.Series series : figures.ask(limit.expression()))
+            for (final PrometheusClient.Series series : figures.ask(limit.expression()))
             {
-                final Growth growth = Growth.of(series.values());
+                final MetricGrowth growth = MetricGrowth.of(series.values());
                 final boolean isOver = growth.isOver(limit.share(), limit.amount());
                 print.println((isOver ? "GREW: " : "flat: ") + limit.name() + " of " +
                     Dashboard.legend(limit.legend(), series.labels()) + ": " + limit.unit().text(growth.before()) +

@@ -10,23 +10,23 @@ import java.util.function.LongPredicate;
 /** An exchange that answers after a fixed time, and does what a test wants in between. */
 final class FakeTransport implements OrderTransport
 {
-    private record Waiting(Flight flight, long answerNs)
+    private record Waiting(ScheduledCommand command, long answerNs)
     {
     }
 
     private final NanoClock clock;
     private final long latencyNs;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-    private FlightListener listener;
+    private CommandOutcomeListener listener;
     private long eventSeq;
     /** Is the exchange standing still at this time? Then it neither takes commands nor answers. */
     LongPredicate stalled = (nowNs) -> false;
     /** Is an order with this sequence lost? */
     LongPredicate lost = (sequence) -> false;
     /** How commands are answered. */
-    BiConsumer<FlightListener, Flight> answer = this::accept;
+    BiConsumer<CommandOutcomeListener, ScheduledCommand> answer = this::accept;
     /** Looks at what is sent. */
-    Consumer<Flight> sending = (flight) ->
+    Consumer<ScheduledCommand> sending = (command) ->
     {
     };
     /** Commands taken. */
@@ -38,34 +38,34 @@ final class FakeTransport implements OrderTransport
         this.latencyNs = latencyNs;
     }
 
-    private void accept(final FlightListener target, final Flight flight)
+    private void accept(final CommandOutcomeListener target, final ScheduledCommand command)
     {
-        target.onAccepted(flight);
-        if (OrderKind.TAKER == flight.kind)
+        target.onAccepted(command);
+        if (OrderKind.TAKER == command.kind)
         {
-            target.onTrade(flight);
+            target.onTrade(command);
         }
-        target.onAnswered(flight, ++eventSeq, null);
+        target.onAnswered(command, ++eventSeq, null);
     }
 
     @Override
-    public void begin(final String runId, final FlightListener newListener)
+    public void begin(final String runId, final CommandOutcomeListener newListener)
     {
         listener = newListener;
     }
 
     @Override
-    public boolean send(final Flight flight)
+    public boolean send(final ScheduledCommand command)
     {
         if (stalled.test(clock.nanoTime()))
         {
             return false;
         }
         sent++;
-        sending.accept(flight);
-        if (OrderKind.CANCEL == flight.kind || !lost.test(flight.sequence))
+        sending.accept(command);
+        if (OrderKind.CANCEL == command.kind || !lost.test(command.sequence))
         {
-            waiting.add(new Waiting(flight, clock.nanoTime() + latencyNs));
+            waiting.add(new Waiting(command, clock.nanoTime() + latencyNs));
         }
         return true;
     }
@@ -77,7 +77,7 @@ final class FakeTransport implements OrderTransport
         while (!waiting.isEmpty() && clock.nanoTime() - waiting.peek().answerNs() >= 0 &&
             !stalled.test(clock.nanoTime()))
         {
-            answer.accept(listener, waiting.remove().flight());
+            answer.accept(listener, waiting.remove().command());
             count++;
         }
         return count;

@@ -32,24 +32,24 @@ class HttpReplyTest
     @Test
     void shouldTellARefusalFromAnUnknownOutcomeAndFromAnError() throws IOException
     {
-        final HttpReply refused = parse(400, "{\"code\":-2010,\"msg\":\"m\",\"reject\":\"INSUFFICIENT_BALANCE\"}");
-        assertTrue(refused.isRefused(400));
-        assertEquals("INSUFFICIENT_BALANCE", refused.rejectCode());
+        final HttpReply rejectCount = parse(400, "{\"code\":-2010,\"msg\":\"m\",\"reject\":\"INSUFFICIENT_BALANCE\"}");
+        assertTrue(rejectCount.isRejected(400));
+        assertEquals("INSUFFICIENT_BALANCE", rejectCount.rejectCode());
 
         final HttpReply busy = parse(503, "{\"code\":-1001,\"msg\":\"m\",\"reject\":\"BUSY\"}");
-        assertTrue(busy.isRefused(503));
+        assertTrue(busy.isRejected(503));
 
         final HttpReply filter = parse(400, "{\"code\":-1102,\"msg\":\"m\"}");
-        assertTrue(filter.isRefused(400));
+        assertTrue(filter.isRejected(400));
         assertEquals("HTTP_-1102", filter.rejectCode());
 
         final HttpReply unknown = parse(503, "{\"code\":-1007,\"msg\":\"m\"}");
         assertTrue(unknown.isUnknown());
-        assertFalse(unknown.isRefused(503));
+        assertFalse(unknown.isRejected(503));
 
         final HttpReply failed = parse(503, "{\"code\":-1001,\"msg\":\"m\"}");
         assertFalse(failed.isUnknown());
-        assertFalse(failed.isRefused(503));
+        assertFalse(failed.isRejected(503));
         assertFalse(failed.isAccepted());
     }
 

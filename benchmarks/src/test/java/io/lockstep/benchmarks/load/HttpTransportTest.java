@@ -96,15 +96,15 @@ class HttpTransportTest
         }
     }
 
-    private static Flight flight(final OrderKind kind, final int accountIndex)
+    private static ScheduledCommand command(final OrderKind kind, final int accountIndex)
     {
-        final Flight flight = new Flight();
-        flight.kind = kind;
-        flight.sequence = 42;
-        flight.accountIndex = accountIndex;
-        flight.side = Side.BUY;
-        flight.price = LoadInstrument.MIDDLE_PRICE;
-        return flight;
+        final ScheduledCommand command = new ScheduledCommand();
+        command.kind = kind;
+        command.sequence = 42;
+        command.accountIndex = accountIndex;
+        command.side = Side.BUY;
+        command.price = LoadInstrument.MIDDLE_PRICE;
+        return command;
     }
 
     private void await(final BooleanSupplier condition)
@@ -123,10 +123,10 @@ class HttpTransportTest
     @Test
     void shouldPlaceAndCancelWithTheAccountsKey()
     {
-        assertTrue(transport.send(flight(OrderKind.TAKER, 1)));
+        assertTrue(transport.send(command(OrderKind.TAKER, 1)));
         await(() -> 3 == heard.size());
         assertEquals(List.of("accepted", "trade", "answered null"), heard);
-        assertTrue(transport.send(flight(OrderKind.CANCEL, 0)));
+        assertTrue(transport.send(command(OrderKind.CANCEL, 0)));
         await(() -> heard.size() > 5);
 
         final String placed = requests.remove();
@@ -143,13 +143,13 @@ class HttpTransportTest
         transport.close();
         open(TimeUnit.MILLISECONDS.toNanos(200));
         isSilent = true;
-        assertTrue(transport.send(flight(OrderKind.TAKER, 0)));
-        assertTrue(transport.send(flight(OrderKind.TAKER, 0)));
-        assertFalse(transport.send(flight(OrderKind.TAKER, 0)));
+        assertTrue(transport.send(command(OrderKind.TAKER, 0)));
+        assertTrue(transport.send(command(OrderKind.TAKER, 0)));
+        assertFalse(transport.send(command(OrderKind.TAKER, 0)));
         await(() -> 2 == heard.size());
 
         assertEquals(List.of("unknown", "unknown"), heard);
-        assertTrue(transport.send(flight(OrderKind.TAKER, 0)), "the connections are free again");
+        assertTrue(transport.send(command(OrderKind.TAKER, 0)), "the connections are free again");
     }
 
     @Test
@@ -157,7 +157,7 @@ class HttpTransportTest
     {
         status = 400;
         body = "{\"code\":-2010,\"msg\":\"m\",\"reject\":\"INSUFFICIENT_BALANCE\"}";
-        transport.send(flight(OrderKind.TAKER, 0));
+        transport.send(command(OrderKind.TAKER, 0));
         await(() -> 1 == heard.size());
 
         assertEquals("answered INSUFFICIENT_BALANCE", heard.get(0));
@@ -168,10 +168,10 @@ class HttpTransportTest
     {
         status = 500;
         body = "{\"code\":-1000,\"msg\":\"m\"}";
-        transport.send(flight(OrderKind.TAKER, 0));
+        transport.send(command(OrderKind.TAKER, 0));
         await(() -> 1 == heard.size());
         body = "oops";
-        transport.send(flight(OrderKind.TAKER, 0));
+        transport.send(command(OrderKind.TAKER, 0));
         await(() -> 2 == heard.size());
 
         assertEquals("error status 500, code -1000", heard.get(0));
@@ -183,18 +183,18 @@ class HttpTransportTest
     {
         server.stop(0);
 
-        assertFalse(transport.send(flight(OrderKind.TAKER, 0)));
+        assertFalse(transport.send(command(OrderKind.TAKER, 0)));
     }
 
     @Test
     void shouldLookAtTheBridgeAsOftenAsAsked() throws IOException
     {
-        final SettlementAges ages = new SettlementAges(System.nanoTime());
-        final RowTracker rows = ages.rows();
+        final SettlementLatencyTracker ages = new SettlementLatencyTracker(System.nanoTime());
+        final StoreLatencyTracker rows = ages.rows();
         try (BridgeProbe probe = new BridgeProbe(url, 2_000_000, SystemNanoClock.INSTANCE))
         {
             probe.start(TimeUnit.SECONDS.toNanos(10));
-            assertEquals(new BridgeStatus(12, 11, 10, 10), probe.sight().bridge());
+            assertEquals(new BridgeStatus(12, 11, 10, 10), probe.sample().bridge());
             probe.tracker(ages);
             rows.onOrder(11, System.nanoTime());
             assertEquals(-1, probe.awaitCaughtUp(11, TimeUnit.MILLISECONDS.toNanos(300)));
@@ -203,7 +203,7 @@ class HttpTransportTest
 
             assertTrue(probe.awaitCaughtUp(11, TimeUnit.SECONDS.toNanos(10)) > 0);
             await(() -> 0 == rows.missing());
-            assertEquals(-1, probe.awaitCaughtUp(FlightListener.NO_EVENT_SEQ, 100_000_000), "tail is at 12");
+            assertEquals(-1, probe.awaitCaughtUp(CommandOutcomeListener.NO_EVENT_SEQ, 100_000_000), "tail is at 12");
             // Below the 40 ms that a delayed acknowledgement would cost each look, on a busy machine too.
             assertTrue(probe.intervalAtPercentile(25) < 35_000_000, "ns: " + probe.intervalAtPercentile(25));
         }
@@ -220,34 +220,34 @@ class HttpTransportTest
         }
     }
 
-    private final class Recorder implements FlightListener
+    private final class Recorder implements CommandOutcomeListener
     {
         @Override
-        public void onAccepted(final Flight flight)
+        public void onAccepted(final ScheduledCommand command)
         {
             heard.add("accepted");
         }
 
         @Override
-        public void onTrade(final Flight flight)
+        public void onTrade(final ScheduledCommand command)
         {
             heard.add("trade");
         }
 
         @Override
-        public void onAnswered(final Flight flight, final long eventSeq, final String rejectCode)
+        public void onAnswered(final ScheduledCommand command, final long eventSeq, final String rejectCode)
         {
             heard.add("answered " + rejectCode);
         }
 
         @Override
-        public void onUnknown(final Flight flight)
+        public void onUnknown(final ScheduledCommand command)
         {
             heard.add("unknown");
         }
 
         @Override
-        public void onError(final Flight flight, final String message)
+        public void onError(final ScheduledCommand command, final String message)
         {
             heard.add("error " + message);
         }

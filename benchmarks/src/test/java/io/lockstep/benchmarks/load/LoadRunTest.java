@@ -132,7 +132,7 @@ class LoadRunTest
         final OrderTransport oneByOne = new OneByOne(slow);
         final LoadResult result = new LoadRun(
             new LoadPlan("t", RATE, 0, 2 * SECOND_NS, 10, 0, 0, 10 * SECOND_NS), startNs, oneByOne, clock, clock,
-            RowSink.NONE).run();
+            OrderEventListener.NONE).run();
 
         assertEquals(2_000, result.accepted);
         assertEquals(List.of("less than 99 % of the rate was sent"), result.voidReasons());
@@ -143,7 +143,7 @@ class LoadRunTest
     @Test
     void shouldBeVoidWhenAnOutcomeIsUnknown()
     {
-        transport.answer = (listener, flight) -> listener.onUnknown(flight);
+        transport.answer = (listener, command) -> listener.onUnknown(command);
 
         final LoadResult result = run();
 
@@ -155,7 +155,7 @@ class LoadRunTest
     @Test
     void shouldBeVoidOnErrorsAndKeepTheFirstFew()
     {
-        transport.answer = (listener, flight) -> listener.onError(flight, "broken");
+        transport.answer = (listener, command) -> listener.onError(command, "broken");
 
         final LoadResult result = run();
 
@@ -168,20 +168,20 @@ class LoadRunTest
     @Test
     void shouldCountRefusalsByCodeAndNotTimeThem()
     {
-        transport.answer = (listener, flight) ->
+        transport.answer = (listener, command) ->
         {
-            if (OrderKind.CANCEL == flight.kind)
+            if (OrderKind.CANCEL == command.kind)
             {
-                listener.onAnswered(flight, 9, "UNKNOWN_ORDER");
+                listener.onAnswered(command, 9, "UNKNOWN_ORDER");
             }
-            else if (0 == flight.sequence % 2)
+            else if (0 == command.sequence % 2)
             {
-                listener.onAnswered(flight, 9, "BUSY");
+                listener.onAnswered(command, 9, "BUSY");
             }
             else
             {
-                listener.onAccepted(flight);
-                listener.onAnswered(flight, 9, null);
+                listener.onAccepted(command);
+                listener.onAnswered(command, 9, null);
             }
         };
 
@@ -202,29 +202,29 @@ class LoadRunTest
         final long latencyNs = TimeUnit.MILLISECONDS.toNanos(80);
         final FakeTransport slow = new FakeTransport(clock, latencyNs);
         final Set<Long> resting = new HashSet<>();
-        slow.answer = (listener, flight) ->
+        slow.answer = (listener, command) ->
         {
-            if (OrderKind.CANCEL == flight.kind)
+            if (OrderKind.CANCEL == command.kind)
             {
-                assertTrue(resting.remove(flight.sequence), "cancel of what does not rest");
+                assertTrue(resting.remove(command.sequence), "cancel of what does not rest");
             }
-            else if (OrderKind.REST == flight.kind && 0 == flight.sequence % 3)
+            else if (OrderKind.REST == command.kind && 0 == command.sequence % 3)
             {
-                listener.onAnswered(flight, 1, "BUSY");
+                listener.onAnswered(command, 1, "BUSY");
                 return;
             }
             else
             {
-                resting.add(flight.sequence);
+                resting.add(command.sequence);
             }
-            listener.onAccepted(flight);
-            listener.onAnswered(flight, 1, null);
+            listener.onAccepted(command);
+            listener.onAnswered(command, 1, null);
         };
-        slow.sending = (flight) ->
-            assertTrue(OrderKind.CANCEL != flight.kind || resting.contains(flight.sequence), "not known to rest");
+        slow.sending = (command) ->
+            assertTrue(OrderKind.CANCEL != command.kind || resting.contains(command.sequence), "not known to rest");
         final LoadResult result = new LoadRun(
             new LoadPlan("t", RATE, 0, 3 * SECOND_NS, 10, 20, TimeUnit.MILLISECONDS.toNanos(50), SECOND_NS),
-            startNs, slow, clock, clock, RowSink.NONE).run();
+            startNs, slow, clock, clock, OrderEventListener.NONE).run();
 
         assertEquals(List.of(), result.voidReasons());
         assertEquals(600 - result.rejected(), result.cancelled);
@@ -239,10 +239,10 @@ class LoadRunTest
     {
         run();
 
-        final Pace pace = new Pace(startNs, RATE);
+        final SendSchedule schedule = new SendSchedule(startNs, RATE);
         assertEquals(4_000, rows.size());
-        assertEquals(pace.intendedNs(1_000), rows.get(0));
-        assertEquals(pace.intendedNs(4_999), rows.get(3_999));
+        assertEquals(schedule.intendedNs(1_000), rows.get(0));
+        assertEquals(schedule.intendedNs(4_999), rows.get(3_999));
     }
 
     @Test
@@ -280,10 +280,10 @@ class LoadRunTest
     }
 
     /** A transport with room for one command. */
-    private static final class OneByOne implements OrderTransport, FlightListener
+    private static final class OneByOne implements OrderTransport, CommandOutcomeListener
     {
         private final OrderTransport transport;
-        private FlightListener listener;
+        private CommandOutcomeListener listener;
         private boolean isBusy;
 
         private OneByOne(final OrderTransport transport)
@@ -292,20 +292,20 @@ class LoadRunTest
         }
 
         @Override
-        public void begin(final String runId, final FlightListener newListener)
+        public void begin(final String runId, final CommandOutcomeListener newListener)
         {
             listener = newListener;
             transport.begin(runId, this);
         }
 
         @Override
-        public boolean send(final Flight flight)
+        public boolean send(final ScheduledCommand command)
         {
             if (isBusy)
             {
                 return false;
             }
-            isBusy = transport.send(flight);
+            isBusy = transport.send(command);
             return isBusy;
         }
 
@@ -328,36 +328,36 @@ class LoadRunTest
         }
 
         @Override
-        public void onAccepted(final Flight flight)
+        public void onAccepted(final ScheduledCommand command)
         {
-            listener.onAccepted(flight);
+            listener.onAccepted(command);
         }
 
         @Override
-        public void onTrade(final Flight flight)
+        public void onTrade(final ScheduledCommand command)
         {
-            listener.onTrade(flight);
+            listener.onTrade(command);
         }
 
         @Override
-        public void onAnswered(final Flight flight, final long eventSeq, final String rejectCode)
+        public void onAnswered(final ScheduledCommand command, final long eventSeq, final String rejectCode)
         {
             isBusy = false;
-            listener.onAnswered(flight, eventSeq, rejectCode);
+            listener.onAnswered(command, eventSeq, rejectCode);
         }
 
         @Override
-        public void onUnknown(final Flight flight)
+        public void onUnknown(final ScheduledCommand command)
         {
             isBusy = false;
-            listener.onUnknown(flight);
+            listener.onUnknown(command);
         }
 
         @Override
-        public void onError(final Flight flight, final String message)
+        public void onError(final ScheduledCommand command, final String message)
         {
             isBusy = false;
-            listener.onError(flight, message);
+            listener.onError(command, message);
         }
     }
 }

@@ -76,34 +76,34 @@ class WebSocketTransportTest
         transport = new WebSocketTransport(
             URI.create("http://127.0.0.1:" + ((InetSocketAddress)server.localAddress()).getPort()),
             List.of(new ApiKey("k0", "s0"), new ApiKey("k1", "s1")), 2, TimeUnit.MILLISECONDS.toNanos(500));
-        transport.begin("run", new FlightListener()
+        transport.begin("run", new CommandOutcomeListener()
         {
             @Override
-            public void onAccepted(final Flight flight)
+            public void onAccepted(final ScheduledCommand command)
             {
                 heard.add("accepted");
             }
 
             @Override
-            public void onTrade(final Flight flight)
+            public void onTrade(final ScheduledCommand command)
             {
                 heard.add("trade");
             }
 
             @Override
-            public void onAnswered(final Flight flight, final long eventSeq, final String rejectCode)
+            public void onAnswered(final ScheduledCommand command, final long eventSeq, final String rejectCode)
             {
                 heard.add("answered " + rejectCode);
             }
 
             @Override
-            public void onUnknown(final Flight flight)
+            public void onUnknown(final ScheduledCommand command)
             {
                 heard.add("unknown");
             }
 
             @Override
-            public void onError(final Flight flight, final String message)
+            public void onError(final ScheduledCommand command, final String message)
             {
                 heard.add("error " + message);
             }
@@ -120,13 +120,13 @@ class WebSocketTransportTest
     private void send(final OrderKind kind, final int accountIndex, final int answers)
     {
         heard.clear();
-        final Flight flight = new Flight();
-        flight.kind = kind;
-        flight.sequence = 42;
-        flight.accountIndex = accountIndex;
-        flight.side = Side.BUY;
-        flight.price = LoadInstrument.MIDDLE_PRICE;
-        assertTrue(transport.send(flight));
+        final ScheduledCommand command = new ScheduledCommand();
+        command.kind = kind;
+        command.sequence = 42;
+        command.accountIndex = accountIndex;
+        command.side = Side.BUY;
+        command.price = LoadInstrument.MIDDLE_PRICE;
+        assertTrue(transport.send(command));
         while (heard.size() < answers)
         {
             if (0 == transport.poll())

@@ -203,7 +203,8 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
     public void onExecutionReport(final ExecutionReportDecoder report)
     {
         // A new quote may expire older quotes by self-trade prevention, and those events are not reported here.
-        onEventSeq(report.eventSeq(), Accounts.MAKER != report.accountId() || ExecType.CANCELED == report.execType());
+        onEventSeq(
+            report.eventSeq(), MarketAccounts.MAKER != report.accountId() || ExecType.CANCELED == report.execType());
     }
 
     @Override

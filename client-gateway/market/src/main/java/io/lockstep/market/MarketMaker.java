@@ -28,8 +28,8 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketMaker.class);
     /** Step interval while no other client trades. A step is four or five orders and cancels in one market. */
-    private static final long ALONE_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long IN_COMPANY_NS = TimeUnit.MILLISECONDS.toNanos(125);
+    private static final long QUIET_STEP_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long ACTIVE_STEP_NS = TimeUnit.MILLISECONDS.toNanos(125);
     private static final long CANCEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final MarketConfiguration configuration;
@@ -42,7 +42,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     private long cancellingSinceNs;
     private volatile String waitingFor = "the start";
     private volatile List<Market> markets = List.of();
-    private volatile Trading trading;
+    private volatile TradingLoop trading;
 
     /**
      * Begins to connect, and starts the status server. {@link #run()} does the rest.
@@ -69,7 +69,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
                     .aeronDirectoryName(driver.aeronDirectoryName())
                     .keyFile(configuration.keyFile())
                     .errorHandler(MarketMaker::onError),
-                wakeups, this::mustLeave);
+                wakeups, this::mustAbortWait);
             session = opened;
             statusServer = new StatusServer(configuration.httpPort(), this);
         }
@@ -113,12 +113,13 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
             markets = setup.createMarkets(lastPrices.keySet());
             waitingFor = "accounts and money";
             setup.createAccounts();
-            final long run = setup.fillHouse();
+            final long run = setup.topUpHouse();
             waitingFor = "API keys of the gateway";
             untilAnswered(this::createKeys);
             waitingFor = "the first quotes";
-            final MarketFlow flow = new MarketFlow(configuration.seed(), run, markets, dollars(lastPrices));
-            trading = new Trading(session, setup, flow, new Pace(ALONE_NS, IN_COMPANY_NS));
+            final OrderFlowGenerator flow =
+                new OrderFlowGenerator(configuration.seed(), run, markets, dollars(lastPrices));
+            trading = new TradingLoop(session, setup, flow, new StepThrottle(QUIET_STEP_NS, ACTIVE_STEP_NS));
             trading.begin();
             waitingFor = null;
             LOGGER.info("trading {} with seed {}, run {}",
@@ -132,12 +133,12 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     }
 
     /** A gateway request that is retried after an {@link IOException}. */
-    private interface Question<T>
+    private interface GatewayRequest<T>
     {
         T ask() throws IOException;
     }
 
-    private <T> T untilAnswered(final Question<T> question)
+    private <T> T untilAnswered(final GatewayRequest<T> request)
     {
         while (true)
         {
@@ -145,7 +146,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
             {
                 if (gateway.isReady())
                 {
-                    return question.ask();
+                    return request.ask();
                 }
             }
             catch (final IOException ex)
@@ -156,10 +157,10 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         }
     }
 
-    private Catalogue catalogue()
+    private ReferenceDataReader catalogue()
     {
         LOGGER.info("an asset or instrument name or id is taken; replaying the events to read the reference data");
-        return Catalogue.read(
+        return ReferenceDataReader.read(
             new EventTail.Context()
                 .archives(configuration.archives())
                 .aeronDirectoryName(driver.aeronDirectoryName())
@@ -186,7 +187,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     /** Creates an API key for each test user, unless the gateway still accepts the key on file. */
     private Void createKeys() throws IOException
     {
-        for (final Accounts.Person person : Accounts.PEOPLE)
+        for (final MarketAccounts.Person person : MarketAccounts.PEOPLE)
         {
             final Path file = configuration.keysDir().resolve("api-" + person.name() + ".key");
             if (!Files.exists(file) || !gateway.isKnown(ApiKey.read(file)))
@@ -201,7 +202,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     /**
      * After a stop request, the only wait that may continue is for the mass cancel of the quotes, up to its timeout.
      */
-    private boolean mustLeave()
+    private boolean mustAbortWait()
     {
         return isStopped && !(isCancelling && System.nanoTime() - cancellingSinceNs < CANCEL_TIMEOUT_NS);
     }

@@ -28,14 +28,14 @@ final class MarketProvisioner
 
     private final ExchangeSession session;
     private final MarketSetup setup;
-    private final Supplier<Catalogue> catalogueReader;
+    private final Supplier<ReferenceDataReader> catalogueReader;
     private final Map<Coin, Asset> assets = new EnumMap<>(Coin.class);
-    private Catalogue catalogue;
+    private ReferenceDataReader catalogue;
 
     /**
      * @param catalogueReader reads the existing reference data. It is called at most once, and never on a new exchange.
      */
-    MarketProvisioner(final ExchangeSession session, final Supplier<Catalogue> catalogueReader)
+    MarketProvisioner(final ExchangeSession session, final Supplier<ReferenceDataReader> catalogueReader)
     {
         this.session = session;
         this.setup = session.setup();
@@ -156,7 +156,7 @@ final class MarketProvisioner
         }
     }
 
-    private Catalogue catalogue()
+    private ReferenceDataReader catalogue()
     {
         if (null == catalogue)
         {
@@ -168,8 +168,8 @@ final class MarketProvisioner
     /** Creates all accounts. A test user gets a deposit of each asset that the account has never held. */
     void createAccounts()
     {
-        Accounts.HOUSE.forEach(this::createAccount);
-        for (final Accounts.Person person : Accounts.PEOPLE)
+        MarketAccounts.HOUSE.forEach(this::createAccount);
+        for (final MarketAccounts.Person person : MarketAccounts.PEOPLE)
         {
             createAccount(person.accountId());
             final Map<Integer, Reply.Balance> balances = session.balances(person.accountId());
@@ -195,10 +195,10 @@ final class MarketProvisioner
      * @return the run number: the sum of the house balances' versions. It grows from run to run, and is equal on all
      *     exchanges after the first top-up.
      */
-    long fillHouse()
+    long topUpHouse()
     {
         long changes = 0;
-        for (final long accountId : Accounts.HOUSE)
+        for (final long accountId : MarketAccounts.HOUSE)
         {
             final Map<Integer, Reply.Balance> balances = session.balances(accountId);
             for (final Asset asset : assets.values())

@@ -21,18 +21,18 @@ final class QuoteLadder
 
     private final Market market;
     private final Side side;
-    private final Chance chance;
-    private final OrderIds orderIds;
+    private final SeededRandom random;
+    private final ClientOrderIdGenerator orderIds;
     private final String[] ids = new String[LEVELS];
     private final double[] prices = new double[LEVELS];
     private final long[] placedAt = new long[LEVELS];
     private long count;
 
-    QuoteLadder(final Market market, final Side side, final Chance chance, final OrderIds orderIds)
+    QuoteLadder(final Market market, final Side side, final SeededRandom random, final ClientOrderIdGenerator orderIds)
     {
         this.market = market;
         this.side = side;
-        this.chance = chance;
+        this.random = random;
         this.orderIds = orderIds;
     }
 
@@ -57,7 +57,7 @@ final class QuoteLadder
         final String old = ids[level];
         place(level, dollarsPerBase, middleTicks, orders);
         orders.accept(new OrderCommand(
-            OrderCommand.Action.CANCEL, Accounts.MAKER, market.instrumentId(), null, 0, 0, old));
+            OrderCommand.Action.CANCEL, MarketAccounts.MAKER, market.instrumentId(), null, 0, 0, old));
     }
 
     private int oldest()
@@ -100,15 +100,15 @@ final class QuoteLadder
         final Consumer<OrderCommand> orders)
     {
         final double price = target(level, middleTicks) +
-            (chance.fraction() - 0.5) * 0.5 * middleTicks * (distance(level) - distance(level - 1));
+            (random.fraction() - 0.5) * 0.5 * middleTicks * (distance(level) - distance(level - 1));
         final double dollars =
-            market.quoteDollars() * (1 + SIZE_GROWTH * level) * chance.size(SIZE_SPREAD);
+            market.quoteDollars() * (1 + SIZE_GROWTH * level) * random.size(SIZE_SPREAD);
         ids[level] = orderIds.next();
         prices[level] = price;
         placedAt[level] = count;
         orders.accept(new OrderCommand(
             OrderCommand.Action.QUOTE,
-            Accounts.MAKER,
+            MarketAccounts.MAKER,
             market.instrumentId(),
             side,
             // Round away from the mid price, so that bids and asks never cross.

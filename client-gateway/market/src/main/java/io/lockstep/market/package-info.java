@@ -2,7 +2,7 @@
  * The live market: creates a few well-known markets on an exchange and keeps their books and trades moving, so that
  * users can test their programs.
  * <p>
- * {@link io.lockstep.market.LiveMarket} is the process. {@code MarketFlow} generates the orders deterministically from
- * a seed; the other classes send them.
+ * {@link io.lockstep.market.LiveMarket} is the process. {@code OrderFlowGenerator} generates the orders
+ * deterministically from a seed; the other classes send them.
  */
 package io.lockstep.market;

@@ -15,7 +15,7 @@ final class NewMarket implements AutoCloseable
     private static final long CHAIN_ID = 42;
 
     private final ExchangeSession session;
-    private final Trading trading;
+    private final TradingLoop trading;
 
     NewMarket(final TestCluster cluster, final long seed)
     {
@@ -27,8 +27,8 @@ final class NewMarket implements AutoCloseable
         });
         final List<Market> markets = setup.createMarkets(Set.of());
         setup.createAccounts();
-        final MarketFlow flow = new MarketFlow(seed, setup.fillHouse(), markets, Map.of());
-        trading = new Trading(session, setup, flow, new Pace(0, 0));
+        final OrderFlowGenerator flow = new OrderFlowGenerator(seed, setup.topUpHouse(), markets, Map.of());
+        trading = new TradingLoop(session, setup, flow, new StepThrottle(0, 0));
         trading.begin();
     }
 
@@ -48,7 +48,7 @@ final class NewMarket implements AutoCloseable
         return session;
     }
 
-    Trading trading()
+    TradingLoop trading()
     {
         return trading;
     }

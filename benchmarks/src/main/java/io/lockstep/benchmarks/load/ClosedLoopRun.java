@@ -1,0 +1,128 @@
+package io.lockstep.benchmarks.load;
+
+import org.HdrHistogram.Histogram;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
+
+import java.util.ArrayDeque;
+
+/**
+ * A closed-loop run: keeps a fixed number of orders in flight, and sends the next when one is answered. It measures the
+ * latency of a single order, or peak throughput. Single-threaded; use one instance per run.
+ */
+final class ClosedLoopRun implements CommandOutcomeListener
+{
+    private final Histogram latencies = new Histogram(3);
+    private final ArrayDeque<ScheduledCommand> free = new ArrayDeque<>();
+    private final OrderTransport transport;
+    private final NanoClock clock;
+    private final IdleStrategy idle;
+    private final OrderMixGenerator mix;
+    private final int limit;
+    private long sequence;
+    private long inFlight;
+    private long answered;
+    private long lost;
+
+    /**
+     * @param limit number of orders in flight.
+     * @param accounts number of accounts that trade.
+     */
+    ClosedLoopRun(
+        final int limit,
+        final int accounts,
+        final OrderTransport transport,
+        final NanoClock clock,
+        final IdleStrategy idle)
+    {
+        this.limit = limit;
+        this.mix = new OrderMixGenerator(accounts, 0);
+        this.transport = transport;
+        this.clock = clock;
+        this.idle = idle;
+    }
+
+    /**
+     * Sends orders for {@code durationNs}, then waits for the last responses.
+     *
+     * @param runId prefix of the client order ids.
+     * @param answerTimeoutNs after which unanswered orders count as lost.
+     */
+    BenchResult run(final String runId, final long durationNs, final long answerTimeoutNs)
+    {
+        final long resendsBefore = transport.resendCount();
+        transport.begin(runId, this);
+        final long startNs = clock.nanoTime();
+        long nowNs = startNs;
+        while (nowNs - startNs < durationNs || inFlight > 0 && nowNs - startNs < durationNs + answerTimeoutNs)
+        {
+            int workCount = 0;
+            while (inFlight < limit && nowNs - startNs < durationNs && send(nowNs))
+            {
+                workCount++;
+            }
+            idle.idle(workCount + transport.poll());
+            nowNs = clock.nanoTime();
+        }
+        return new BenchResult(
+            latencies, answered * 1e9 / (nowNs - startNs), lost + inFlight, transport.resendCount() - resendsBefore);
+    }
+
+    private boolean send(final long nowNs)
+    {
+        final ScheduledCommand command = free.isEmpty() ? new ScheduledCommand() : free.pop();
+        command.isAccepted = false;
+        command.intendedNs = nowNs;
+        mix.next(sequence, command);
+        if (!transport.send(command))
+        {
+            // The order mix has already advanced, so this order must be retried until the transport accepts it.
+            do
+            {
+                idle.idle(transport.poll());
+            }
+            while (!transport.send(command));
+        }
+        sequence++;
+        inFlight++;
+        return true;
+    }
+
+    @Override
+    public void onAccepted(final ScheduledCommand command)
+    {
+        if (!command.isAccepted)
+        {
+            command.isAccepted = true;
+            latencies.recordValue(clock.nanoTime() - command.intendedNs);
+        }
+    }
+
+    @Override
+    public void onTrade(final ScheduledCommand command)
+    {
+        // Only the first report is timed.
+    }
+
+    @Override
+    public void onAnswered(final ScheduledCommand command, final long eventSeq, final String rejectCode)
+    {
+        inFlight--;
+        answered++;
+        lost += null == rejectCode ? 0 : 1;
+        free.push(command);
+    }
+
+    @Override
+    public void onUnknown(final ScheduledCommand command)
+    {
+        inFlight--;
+        lost++;
+    }
+
+    @Override
+    public void onError(final ScheduledCommand command, final String message)
+    {
+        onUnknown(command);
+    }
+}

@@ -1,0 +1,81 @@
+package io.lockstep.benchmarks.soak;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Runs Prometheus range queries over one fixed time range. Single-threaded. */
+final class PrometheusClient
+{
+    private static final int POINTS = 240;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final ObjectMapper json = new ObjectMapper();
+    private final URI prometheus;
+    private final long fromS;
+    private final long stepS;
+
+    /** The range is in seconds since the epoch. */
+    PrometheusClient(final URI prometheus, final long fromS, final long toS)
+    {
+        this.prometheus = prometheus;
+        this.fromS = fromS;
+        this.stepS = Math.max(1, (toS - fromS + POINTS - 1) / POINTS);
+    }
+
+    /** One time series of a query result. The values are evenly spaced in time; NaN marks a missing sample. */
+    record Series(Map<String, String> labels, double[] values)
+    {
+    }
+
+    double minutes()
+    {
+        return POINTS * stepS / 60.0;
+    }
+
+    List<Series> ask(final String expression) throws IOException, InterruptedException
+    {
+        final String query = "query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8) +
+            "&start=" + fromS + "&end=" + (fromS + POINTS * stepS) + "&step=" + stepS;
+        final HttpResponse<String> answer = http.send(
+            HttpRequest.newBuilder(prometheus.resolve("/api/v1/query_range")).timeout(TIMEOUT)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(query)).build(),
+            HttpResponse.BodyHandlers.ofString());
+        final JsonNode body = json.readTree(answer.body());
+        if (!"success".equals(body.path("status").asText()))
+        {
+            throw new IOException("Prometheus rejected the query " + expression + ": " + body.path("error").asText());
+        }
+        final List<Series> found = new ArrayList<>();
+        for (final JsonNode each : body.at("/data/result"))
+        {
+            final Map<String, String> labels = new TreeMap<>();
+            each.path("metric").properties().forEach(
+                (label) -> labels.put(label.getKey(), label.getValue().asText()));
+            final double[] values = new double[POINTS + 1];
+            Arrays.fill(values, Double.NaN);
+            for (final JsonNode point : each.path("values"))
+            {
+                values[(int)((point.get(0).asLong() - fromS) / stepS)] = Double.parseDouble(
+                    point.get(1).asText().replace("+Inf", "Infinity").replace("-Inf", "-Infinity"));
+            }
+            found.add(new Series(labels, values));
+        }
+        return found;
+    }
+}
