@@ -4,7 +4,7 @@ package io.lockstep.benchmarks.load;
  * Receives the outcomes of the commands sent through a transport. Called on the run's thread, from {@link
  * OrderTransport#poll}.
  */
-interface CommandOutcomeListener
+public interface CommandOutcomeListener
 {
     /** The response carries no event sequence number. */
     long NO_EVENT_SEQ = -1;

@@ -18,7 +18,7 @@ import java.util.Map;
  * Prepares a load over HTTP, which needs no cluster key: reference data, accounts and API keys with the administrator's
  * key, and funds with the cashier's. It reuses the API keys that the gateway's key file already holds.
  */
-final class GatewaySetup implements AccountSetup
+public final class GatewaySetup implements AccountSetup
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -31,7 +31,7 @@ final class GatewaySetup implements AccountSetup
     private final List<ApiKey> keys = new ArrayList<>();
 
     /** @param apiKeysFile the gateway's key file; null to create new keys for all accounts. */
-    GatewaySetup(
+    public GatewaySetup(
         final URI url,
         final ApiKey admin,
         final ApiKey cashier,
@@ -64,7 +64,7 @@ final class GatewaySetup implements AccountSetup
     }
 
     /** Creates an instrument with the load's assets and trading rules. */
-    void createInstrument(final int instrumentId, final String symbol)
+    public void createInstrument(final int instrumentId, final String symbol)
     {
         post(admin, "/api/v1/admin/instruments", instrument(instrumentId, symbol));
     }
@@ -77,7 +77,7 @@ final class GatewaySetup implements AccountSetup
     }
 
     /** The accounts' keys, by account index. */
-    List<ApiKey> keys()
+    public List<ApiKey> keys()
     {
         return keys;
     }
@@ -124,13 +124,13 @@ final class GatewaySetup implements AccountSetup
             "&priceBandBps=0";
     }
 
-    static String decimal(final long mantissa, final int scale)
+    public static String decimal(final long mantissa, final int scale)
     {
         return BigDecimal.valueOf(mantissa, scale).toPlainString();
     }
 
     /** Posts a signed form, and returns the fields of the response. Any status but 200 throws. */
-    Map<String, String> post(final ApiKey key, final String path, final String params)
+    public Map<String, String> post(final ApiKey key, final String path, final String params)
     {
         try
         {

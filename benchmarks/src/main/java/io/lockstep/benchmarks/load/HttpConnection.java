@@ -14,7 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
 /** One keep-alive HTTP connection with at most one request in flight. Only connecting blocks. Single-threaded. */
-final class HttpConnection implements AutoCloseable
+public final class HttpConnection implements AutoCloseable
 {
     private final InetSocketAddress address;
     private final boolean acknowledgesAtOnce;
@@ -32,7 +32,7 @@ final class HttpConnection implements AutoCloseable
      *     would stall 40 ms on a delayed ACK. It costs a system call per poll, and works only on Linux.
      * @param selector to register with, so that one system call polls many connections; null for none.
      */
-    HttpConnection(final InetSocketAddress address, final boolean acknowledgesAtOnce, final Selector selector)
+    public HttpConnection(final InetSocketAddress address, final boolean acknowledgesAtOnce, final Selector selector)
     {
         this.address = address;
         this.acknowledgesAtOnce = acknowledgesAtOnce;
@@ -44,7 +44,7 @@ final class HttpConnection implements AutoCloseable
      *
      * @throws IOException if the server cannot be reached; nothing was sent in that case.
      */
-    void send(final byte[] request) throws IOException
+    public void send(final byte[] request) throws IOException
     {
         if (isWaiting)
         {
@@ -105,13 +105,13 @@ final class HttpConnection implements AutoCloseable
     }
 
     /** Call when the selector reports the channel as readable. */
-    void onReadable()
+    public void onReadable()
     {
         isReadable = true;
     }
 
     /** Returns true if {@link #poll} has work to do. */
-    boolean isReady()
+    public boolean isReady()
     {
         return isWaiting && (isReadable || null == selector || out.hasRemaining());
     }
@@ -122,7 +122,7 @@ final class HttpConnection implements AutoCloseable
      * @return true if {@link #response()} is complete.
      * @throws IOException if the connection broke. It is then closed, and the request may have arrived.
      */
-    boolean poll() throws IOException
+    public boolean poll() throws IOException
     {
         if (!isWaiting)
         {
@@ -170,7 +170,7 @@ final class HttpConnection implements AutoCloseable
     }
 
     /** The last complete response; valid until the next request. */
-    HttpResponseReader response()
+    public HttpResponseReader response()
     {
         return response;
     }

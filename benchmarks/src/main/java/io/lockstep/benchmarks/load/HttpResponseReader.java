@@ -9,7 +9,7 @@ import java.util.Arrays;
  * Incrementally parses one HTTP/1.1 response with a Content-Length. It supports only the responses of Lockstep's own
  * servers. Reusable; single-threaded.
  */
-final class HttpResponseReader
+public final class HttpResponseReader
 {
     private static final int MAX_LENGTH = 1 << 20;
     private static final int HEAD_END_LENGTH = 4;
@@ -153,7 +153,7 @@ final class HttpResponseReader
         return NOT_FOUND;
     }
 
-    int status()
+    public int status()
     {
         return status;
     }
@@ -171,7 +171,7 @@ final class HttpResponseReader
     }
 
     /** Returns a copy of the body. */
-    byte[] body()
+    public byte[] body()
     {
         return Arrays.copyOfRange(bytes, bodyStart, bodyStart + bodyLength);
     }

@@ -14,7 +14,7 @@ import java.util.Map;
  * Plots latency by percentile as an SVG. Both axes are logarithmic: each further nine of the percentile takes the same
  * width. Single-threaded.
  */
-final class LatencyPlot
+public final class LatencyPlot
 {
     private static final String TITLE = "Latency from when an order was due, ms";
     private static final int WIDTH = 680;
@@ -41,13 +41,13 @@ final class LatencyPlot
     private final Map<String, Histogram> lines = new LinkedHashMap<>();
     private final String subtitle;
 
-    LatencyPlot(final String subtitle)
+    public LatencyPlot(final String subtitle)
     {
         this.subtitle = subtitle;
     }
 
     /** Adds a line, unless the histogram is empty. */
-    void add(final String name, final Histogram latenciesNs)
+    public void add(final String name, final Histogram latenciesNs)
     {
         if (latenciesNs.getTotalCount() > 0)
         {
@@ -55,7 +55,7 @@ final class LatencyPlot
         }
     }
 
-    void write(final Path file) throws IOException
+    public void write(final Path file) throws IOException
     {
         Files.writeString(file, toString());
     }

@@ -66,7 +66,7 @@ public final class LoadClient implements Callable<Integer>
     }
 
     /** Returns the message of an expected failure, and the class and message of any other. */
-    static String describe(final Exception failure)
+    public static String describe(final Exception failure)
     {
         final boolean isExpected = failure instanceof ToolException || failure instanceof SettingsException;
         return isExpected ? failure.getMessage() : failure.toString();

@@ -7,21 +7,21 @@ import io.lockstep.client.InstrumentRequest;
  * demo, assets have eight decimals, the tick is 0.01, the lot is 0.000001, and fees are 10 (maker) and 20 (taker) basis
  * points.
  */
-final class LoadInstrument
+public final class LoadInstrument
 {
-    static final int BASE_ASSET_ID = 4001;
-    static final int QUOTE_ASSET_ID = 4002;
-    static final int INSTRUMENT_ID = 4001;
-    static final String BASE_CODE = "LOADB";
-    static final String QUOTE_CODE = "LOADQ";
+    public static final int BASE_ASSET_ID = 4001;
+    public static final int QUOTE_ASSET_ID = 4002;
+    public static final int INSTRUMENT_ID = 4001;
+    public static final String BASE_CODE = "LOADB";
+    public static final String QUOTE_CODE = "LOADQ";
     static final String SYMBOL = "LOADB_LOADQ";
     /** The symbol in the Binance API, which has no underscore. */
-    static final String HTTP_SYMBOL = "LOADBLOADQ";
-    static final int ASSET_SCALE = 8;
-    static final int PRICE_SCALE = 2;
-    static final int QUANTITY_SCALE = 6;
+    public static final String HTTP_SYMBOL = "LOADBLOADQ";
+    public static final int ASSET_SCALE = 8;
+    public static final int PRICE_SCALE = 2;
+    public static final int QUANTITY_SCALE = 6;
     /** 50,000.00: the price at which makers and takers match. */
-    static final long MIDDLE_PRICE = 5_000_000;
+    public static final long MIDDLE_PRICE = 5_000_000;
     /** 40,000.00: resting buys are priced below this. */
     static final long REST_BUY_PRICE = 4_000_000;
     /** 60,000.00: resting sells are priced above this. */
@@ -33,9 +33,9 @@ final class LoadInstrument
     /** 55,000.00: the best ask of the static book. */
     static final long BOOK_SELL_PRICE = 5_500_000;
     /** Price levels per side of the static book. */
-    static final int BOOK_LEVELS = 100;
+    public static final int BOOK_LEVELS = 100;
     /** The quantity of every order: 0.000100 of the base asset. */
-    static final long QUANTITY = 100;
+    public static final long QUANTITY = 100;
     static final long MAX_PRICE = 100_000_000;
     static final long MAX_QUANTITY = 1_000_000_000_000L;
     /** In minor units of the quote asset. */

@@ -16,10 +16,10 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** The load client's command-line options. Picocli fills them in, and {@link #validate} checks them. */
-final class LoadOptions
+public final class LoadOptions
 {
     /** The protocol that carries the orders. */
-    enum Transport
+    public enum Transport
     {
         /** An SBE session over Aeron UDP. */
         sbe,
@@ -47,27 +47,27 @@ final class LoadOptions
 
     @Option(names = "--transport", defaultValue = "sbe", paramLabel = "sbe|http|ws",
         description = "Protocol for the orders (default: ${DEFAULT-VALUE}).")
-    Transport transport;
+    public Transport transport;
 
     @Option(names = "--rate", defaultValue = "1000", paramLabel = "N",
         description = "New orders per second, not counting cancels (default: ${DEFAULT-VALUE}).")
-    long rate;
+    public long rate;
 
     @Option(names = "--duration", defaultValue = "60", paramLabel = "S",
         description = "Measured time in seconds (default: ${DEFAULT-VALUE}).")
-    long durationS;
+    public long durationS;
 
     @Option(names = "--warm-up", defaultValue = "10", paramLabel = "S",
         description = "Unmeasured load before the measured time, in seconds (default: ${DEFAULT-VALUE}).")
-    long warmUpS;
+    public long warmUpS;
 
     @Option(names = "--accounts", paramLabel = "N",
         description = "Accounts that trade, an even number (default: 1000 over SBE, else 100).")
-    Integer accounts;
+    public Integer accounts;
 
     @Option(names = "--first-account", defaultValue = "400001", paramLabel = "ID",
         description = "Id of the first account (default: ${DEFAULT-VALUE}).")
-    long firstAccountId;
+    public long firstAccountId;
 
     @Option(names = "--rest-percent", defaultValue = "20", paramLabel = "N",
         description = "Percentage of orders that rest and are cancelled; the others are matching sell and buy pairs " +
@@ -106,15 +106,15 @@ final class LoadOptions
 
     @Option(names = "--gateway-url", defaultValue = "http://127.0.0.1:3001", paramLabel = "URL",
         description = "Base URL of the gateway (default: ${DEFAULT-VALUE}).")
-    URI gatewayUrl;
+    public URI gatewayUrl;
 
     @Option(names = "--admin-key-file", paramLabel = "FILE",
         description = "API key with ADMIN, one line key:secret; for HTTP.")
-    Path adminKeyFile;
+    public Path adminKeyFile;
 
     @Option(names = "--cashier-key-file", paramLabel = "FILE",
         description = "API key with CASHIER, one line key:secret; for HTTP.")
-    Path cashierKeyFile;
+    public Path cashierKeyFile;
 
     @Option(names = "--api-keys-file", paramLabel = "FILE",
         description = "The gateway's key file, to reuse the accounts' keys of an earlier run; missing keys are " +
@@ -124,7 +124,7 @@ final class LoadOptions
     @Option(names = "--connections", defaultValue = "64", paramLabel = "N",
         description = "HTTP connections, each with one request in flight, or WebSocket connections" +
         " (default: ${DEFAULT-VALUE}).")
-    int connections;
+    public int connections;
 
     @Option(names = "--rows",
         description = "Also measure the latency to Kafka and to the database, from the bridge's positions.")
@@ -145,7 +145,7 @@ final class LoadOptions
     @Option(names = "--readers", defaultValue = "0", paramLabel = "N",
         description = "WebSocket subscribers that measure the latency of every trade message (default: " +
             "${DEFAULT-VALUE}).")
-    int readers;
+    public int readers;
 
     @Option(names = "--histogram", paramLabel = "FILE", description = "Write an HdrHistogram log.")
     Path histogramFile;
@@ -175,7 +175,7 @@ final class LoadOptions
      *
      * @throws CommandLine.ParameterException naming the option and the rule.
      */
-    void validate(final CommandLine commandLine)
+    public void validate(final CommandLine commandLine)
     {
         if (null == accounts)
         {
@@ -286,7 +286,7 @@ final class LoadOptions
     }
 
     /** Returns a new SBE client configuration, without a listener. */
-    ExchangeClient.Context clientContext()
+    public ExchangeClient.Context clientContext()
     {
         return new ExchangeClient.Context()
             .ingressEndpoints(clusterIngress)
@@ -296,7 +296,7 @@ final class LoadOptions
             .maxInFlight(MAX_IN_FLIGHT);
     }
 
-    GatewaySetup gatewaySetup()
+    public GatewaySetup gatewaySetup()
     {
         return new GatewaySetup(
             gatewayUrl, ApiKey.read(adminKeyFile), ApiKey.read(cashierKeyFile), apiKeysFile, firstAccountId, accounts);

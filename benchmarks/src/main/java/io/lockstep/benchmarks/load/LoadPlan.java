@@ -11,7 +11,7 @@ package io.lockstep.benchmarks.load;
  * @param cancelAfterNs from an order's scheduled time to its cancel's.
  * @param answerTimeoutNs after which the run abandons a command.
  */
-record LoadPlan(
+public record LoadPlan(
     String runId,
     long ratePerSecond,
     long warmUpNs,

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * The counters and latency histograms of one run. Order counts and latencies exclude the warm-up; failure counts
  * include it. Single-threaded.
  */
-final class LoadResult
+public final class LoadResult
 {
     /** A run is void if it sends less than this percentage of the target rate. */
     static final int MIN_RATE_PERCENT = 99;
@@ -20,7 +20,7 @@ final class LoadResult
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** From a new order's scheduled time to its first execution report. */
-    final Histogram ack = histogram();
+    public final Histogram ack = histogram();
     /** {@link #ack} per minute; null until the run begins. */
     MinuteHistograms ackByMinute;
     /** From a new order's scheduled time to the report of its first fill. */
@@ -47,17 +47,17 @@ final class LoadResult
     /** Cancels that succeeded. */
     long cancelled;
     /** Commands whose outcome is unknown. */
-    long unknown;
+    public long unknown;
     /** Commands that ended in a connection or protocol error. */
-    long errors;
+    public long errors;
     /** Commands that were never answered. */
-    long unanswered;
+    public long unanswered;
     /** Orders and cancels that were scheduled but never sent. */
-    long unsent;
+    public long unsent;
     /** Send attempts that met back pressure. */
     long backPressured;
     /** Commands that the client library resent. */
-    long resends;
+    public long resends;
     /** The highest event sequence number in any response. */
     long maxEventSeq = CommandOutcomeListener.NO_EVENT_SEQ;
     /** From the first measured order's scheduled time until the last order was sent; at least the planned duration. */
@@ -75,13 +75,13 @@ final class LoadResult
         return new Histogram(SIGNIFICANT_DIGITS);
     }
 
-    long rejected()
+    public long rejected()
     {
         return rejects.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** New orders sent per second. */
-    double achievedRatePerSecond()
+    public double achievedRatePerSecond()
     {
         return 0 == sendTimeNs ? 0 : sent * (double)TimeUnit.SECONDS.toNanos(1) / sendTimeNs;
     }

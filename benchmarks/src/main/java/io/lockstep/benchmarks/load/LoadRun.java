@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * avoids coordinated omission: a stall of the exchange shows in the latency of every order scheduled during it.
  * Single-threaded; use one instance per run.
  */
-final class LoadRun implements CommandOutcomeListener
+public final class LoadRun implements CommandOutcomeListener
 {
     private static final int SEND_BATCH = 64;
     private static final int MAX_ERROR_MESSAGES = 5;
@@ -42,7 +42,7 @@ final class LoadRun implements CommandOutcomeListener
      * @param startNs scheduled time of the first order.
      * @param rows receives each measured order's last event sequence number.
      */
-    LoadRun(
+    public LoadRun(
         final LoadPlan plan,
         final long startNs,
         final OrderTransport transport,
@@ -64,7 +64,7 @@ final class LoadRun implements CommandOutcomeListener
     }
 
     /** Runs until every command is answered or has timed out. */
-    LoadResult run()
+    public LoadResult run()
     {
         final long resendsBefore = transport.resendCount();
         transport.begin(plan.runId(), this);

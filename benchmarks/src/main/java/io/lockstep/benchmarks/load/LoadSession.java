@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  * Owns the resources that successive load runs share: the transport, the account set-up and the bridge probe.
  * Single-threaded.
  */
-final class LoadSession implements AutoCloseable
+public final class LoadSession implements AutoCloseable
 {
     /** A rate is sustained only if the bridge catches up within this time after the run. */
     static final long CATCH_UP_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -41,7 +41,7 @@ final class LoadSession implements AutoCloseable
      * @param answers latency from an order's scheduled time to its first response, in nanoseconds.
      * @param ages latency from a trade to its delivery to a subscriber, in nanoseconds; null without subscribers.
      */
-    record Outcome(
+    public record Outcome(
         ResultLines lines,
         List<String> voidReasons,
         long rejectCount,
@@ -79,7 +79,7 @@ final class LoadSession implements AutoCloseable
     private int runCount;
 
     /** @param options must have been validated. */
-    LoadSession(final LoadOptions options, final PrintStream progress)
+    public LoadSession(final LoadOptions options, final PrintStream progress)
     {
         this.options = options;
         this.progress = progress;
@@ -90,7 +90,7 @@ final class LoadSession implements AutoCloseable
      *
      * @throws IOException if the bridge does not respond.
      */
-    void open() throws IOException
+    public void open() throws IOException
     {
         progress.println("creating " + options.accounts + " accounts");
         if (LoadOptions.Transport.sbe == options.transport)
@@ -133,7 +133,7 @@ final class LoadSession implements AutoCloseable
      *
      * @throws IOException if the histograms or the plot cannot be written.
      */
-    Outcome run(final long ratePerSecond) throws IOException
+    public Outcome run(final long ratePerSecond) throws IOException
     {
         final String runId = "ld" + Long.toString(startMs, BASE_36) + '.' + ++runCount;
         final LoadPlan plan = options.plan(runId, ratePerSecond);

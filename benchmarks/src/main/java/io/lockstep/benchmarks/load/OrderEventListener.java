@@ -1,7 +1,7 @@
 package io.lockstep.benchmarks.load;
 
 /** Receives the orders whose latency to the stores is measured. */
-interface OrderEventListener
+public interface OrderEventListener
 {
     /** Ignores all orders. */
     OrderEventListener NONE = (eventSeq, intendedNs) ->

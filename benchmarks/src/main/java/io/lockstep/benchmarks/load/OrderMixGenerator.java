@@ -7,7 +7,7 @@ import io.lockstep.sbe.common.Side;
  * orders that rest. Even accounts sell and odd accounts buy, so no delivery order can cause a self-trade.
  * Single-threaded.
  */
-final class OrderMixGenerator
+public final class OrderMixGenerator
 {
     private static final int PERCENT = 100;
 
@@ -21,7 +21,7 @@ final class OrderMixGenerator
      * @param accounts must be even, and at least 2.
      * @param restPercent percentage of orders that rest and are cancelled, 0 to 100.
      */
-    OrderMixGenerator(final int accounts, final int restPercent)
+    public OrderMixGenerator(final int accounts, final int restPercent)
     {
         if (accounts < 2 || 0 != accounts % 2)
         {
@@ -36,7 +36,7 @@ final class OrderMixGenerator
     }
 
     /** Fills in the next order's kind, account, side and price. Call once per sequence number, from 0. */
-    void next(final long sequence, final ScheduledCommand command)
+    public void next(final long sequence, final ScheduledCommand command)
     {
         command.sequence = sequence;
         // Spread evenly: exactly restPercent of any 100 consecutive orders rest.

@@ -1,7 +1,7 @@
 package io.lockstep.benchmarks.load;
 
 /** Carries the load's orders to the exchange over one protocol. It never blocks, and only the run's thread calls it. */
-interface OrderTransport extends AutoCloseable
+public interface OrderTransport extends AutoCloseable
 {
     /** Begins a run. {@code runId} is the prefix of its client order ids. */
     void begin(String runId, CommandOutcomeListener listener);

@@ -10,7 +10,7 @@ import io.lockstep.tools.ToolException;
 import java.util.concurrent.TimeUnit;
 
 /** Prepares a load over its own SBE session, whose principal needs the roles ADMIN and CASHIER. Single-threaded. */
-final class SbeSetup implements AccountSetup
+public final class SbeSetup implements AccountSetup
 {
     private static final int MAX_IN_FLIGHT = 128;
     /** Long enough for a step that spans an election. */
@@ -23,7 +23,7 @@ final class SbeSetup implements AccountSetup
     private long stepBeginNs;
 
     /** @param context of the client; this constructor sets the listener and the limit of commands in flight. */
-    SbeSetup(final ExchangeClient.Context context, final long firstAccountId, final int accounts)
+    public SbeSetup(final ExchangeClient.Context context, final long firstAccountId, final int accounts)
     {
         this.client = new BlockingClient(
             context.maxInFlight(MAX_IN_FLIGHT), new BlockingClient.Options().afterPoll(this::afterPoll));
@@ -33,7 +33,7 @@ final class SbeSetup implements AccountSetup
     }
 
     /** Sends Genesis, which must be the first command on a new cluster. */
-    void begin(final long chainId)
+    public void begin(final long chainId)
     {
         step(() -> client.send((exchange) -> exchange.genesis(chainId)).requireApplied("genesis"));
     }
@@ -61,7 +61,7 @@ final class SbeSetup implements AccountSetup
      *
      * @param idPrefix of their client order ids; unique per call.
      */
-    void fillBook(final String idPrefix)
+    public void fillBook(final String idPrefix)
     {
         step(() -> client.applyAll("resting order", 2 * LoadInstrument.BOOK_LEVELS, (index) -> (exchange) ->
             exchange.newOrder(restingOrder(idPrefix, index))));
@@ -80,7 +80,7 @@ final class SbeSetup implements AccountSetup
     }
 
     /** Cancels all orders of the load's accounts in the load's instrument. */
-    void clearBook()
+    public void clearBook()
     {
         step(() -> client.applyAll("mass cancel", accounts, (index) -> (exchange) ->
             exchange.massCancel(firstAccountId + index, LoadInstrument.INSTRUMENT_ID, null)));

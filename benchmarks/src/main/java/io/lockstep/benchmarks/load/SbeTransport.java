@@ -14,7 +14,7 @@ import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Sends the load's orders over one SBE session. Unsolicited reports, such as fills of resting orders, are ignored. */
-final class SbeTransport implements OrderTransport, ExchangeListener
+public final class SbeTransport implements OrderTransport, ExchangeListener
 {
     private final Long2ObjectHashMap<ScheduledCommand> commands = new Long2ObjectHashMap<>();
     private final OrderRequest request = new OrderRequest();
@@ -24,7 +24,7 @@ final class SbeTransport implements OrderTransport, ExchangeListener
     private String runId;
 
     /** Opens the session, and blocks until it is connected. This constructor sets the context's listener. */
-    SbeTransport(final ExchangeClient.Context context, final long firstAccountId)
+    public SbeTransport(final ExchangeClient.Context context, final long firstAccountId)
     {
         this.firstAccountId = firstAccountId;
         this.client = ExchangeClient.connect(context.listener(this));

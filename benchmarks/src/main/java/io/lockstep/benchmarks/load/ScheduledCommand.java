@@ -3,12 +3,12 @@ package io.lockstep.benchmarks.load;
 import io.lockstep.sbe.common.Side;
 
 /** One command of the load, from its scheduled time until its response. Pooled, and confined to the run's thread. */
-final class ScheduledCommand
+public final class ScheduledCommand
 {
     /** Index of the order in the run. A cancel has the index of its order. */
     long sequence;
     /** The scheduled send time, from which latency is measured. */
-    long intendedNs;
+    public long intendedNs;
     OrderKind kind;
     /** Offset from the first account id. */
     int accountIndex;
@@ -18,7 +18,7 @@ final class ScheduledCommand
     /** False during the warm-up. */
     boolean isMeasured;
     /** True once the exchange has acknowledged the command. */
-    boolean isAccepted;
+    public boolean isAccepted;
     boolean isTraded;
     /** For a resting order: its scheduled cancel, until the order is answered. Otherwise null. */
     ScheduledCommand cancel;

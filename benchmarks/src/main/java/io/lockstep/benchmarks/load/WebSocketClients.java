@@ -20,7 +20,7 @@ import java.net.URI;
 import java.util.function.Supplier;
 
 /** Creates Netty WebSocket clients for the gateway. Stateless. */
-final class WebSocketClients
+public final class WebSocketClients
 {
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
@@ -35,13 +35,13 @@ final class WebSocketClients
     }
 
     /** Creates an event loop group. Calling this also runs the static initialiser that redirects Netty's log. */
-    static EventLoopGroup threads(final int count)
+    public static EventLoopGroup threads(final int count)
     {
         return new MultiThreadIoEventLoopGroup(count, NioIoHandler.newFactory());
     }
 
     /** Returns a bootstrap for connections to this path. {@code readers} supplies one handler per connection. */
-    static Bootstrap of(
+    public static Bootstrap of(
         final EventLoopGroup group, final URI gateway, final String path, final Supplier<ChannelHandler> readers)
     {
         final URI url = URI.create("ws://" + gateway.getAuthority() + path);

@@ -119,13 +119,13 @@ public final class ExchangeParts
     public List<String> gatewayBenchCommand(final List<String> options)
     {
         // The baseline server inherits these options, and must get the same JIT settings as the gateway.
-        return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.load.GatewayBench", options);
+        return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.gateway.GatewayBench", options);
     }
 
     /** The command line that measures one user's order latency while another floods the gateway. */
     public List<String> isolationBenchCommand(final List<String> options)
     {
-        return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.load.IsolationBench", options);
+        return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.gateway.IsolationBench", options);
     }
 
     /** The command line that benchmarks the bridge. The benchmark empties the instance's stores. */

@@ -33,7 +33,7 @@ public final class ToolCommand
     /** Runs the benchmark that compares three nodes with an echo-only Aeron cluster. */
     public static List<String> cluster(final SourceTree sources, final List<String> arguments)
     {
-        return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.load.ClusterBench", arguments);
+        return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.cluster.ClusterBench", arguments);
     }
 
     /**

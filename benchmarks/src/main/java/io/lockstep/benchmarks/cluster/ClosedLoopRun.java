@@ -1,5 +1,9 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.cluster;
 
+import io.lockstep.benchmarks.load.CommandOutcomeListener;
+import io.lockstep.benchmarks.load.OrderMixGenerator;
+import io.lockstep.benchmarks.load.OrderTransport;
+import io.lockstep.benchmarks.load.ScheduledCommand;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;

@@ -1,4 +1,4 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

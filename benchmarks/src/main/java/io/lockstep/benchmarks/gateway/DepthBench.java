@@ -1,5 +1,7 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.gateway;
 
+import io.lockstep.benchmarks.load.HttpConnection;
+import io.lockstep.benchmarks.load.LoadInstrument;
 import io.lockstep.tools.ToolException;
 import org.agrona.CloseHelper;
 

@@ -1,5 +1,7 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.gateway;
 
+import io.lockstep.benchmarks.load.LoadOptions;
+import io.lockstep.benchmarks.load.LoadSession;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,8 +1,16 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.cluster;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.lockstep.benchmarks.load.BenchCluster.Kind;
+import io.lockstep.benchmarks.cluster.BenchCluster.Kind;
+import io.lockstep.benchmarks.load.LatencyPlot;
+import io.lockstep.benchmarks.load.LoadPlan;
+import io.lockstep.benchmarks.load.LoadResult;
+import io.lockstep.benchmarks.load.LoadRun;
+import io.lockstep.benchmarks.load.OrderEventListener;
+import io.lockstep.benchmarks.load.OrderTransport;
+import io.lockstep.benchmarks.load.SbeSetup;
+import io.lockstep.benchmarks.load.SbeTransport;
 import io.lockstep.client.ExchangeClient;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.BackoffIdleStrategy;

@@ -1,4 +1,6 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.gateway;
+
+import io.lockstep.benchmarks.load.LoadInstrument;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

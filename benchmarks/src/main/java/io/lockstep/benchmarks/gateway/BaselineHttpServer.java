@@ -1,5 +1,6 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.gateway;
 
+import io.lockstep.benchmarks.load.WebSocketClients;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,4 +1,4 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.cluster;
 
 import org.agrona.IoUtil;
 

@@ -1,4 +1,4 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.cluster;
 
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;

@@ -1,4 +1,4 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.cluster;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;

@@ -1,5 +1,9 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.gateway;
 
+import io.lockstep.benchmarks.load.GatewaySetup;
+import io.lockstep.benchmarks.load.LoadInstrument;
+import io.lockstep.benchmarks.load.LoadOptions;
+import io.lockstep.benchmarks.load.WebSocketClients;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.ToolException;
 import io.netty.channel.Channel;

@@ -1,8 +1,9 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.gateway;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.benchmarks.load.LoadInstrument;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;

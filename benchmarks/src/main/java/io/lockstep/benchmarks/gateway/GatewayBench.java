@@ -1,5 +1,10 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.benchmarks.gateway;
 
+import io.lockstep.benchmarks.load.GatewaySetup;
+import io.lockstep.benchmarks.load.LoadClient;
+import io.lockstep.benchmarks.load.LoadOptions;
+import io.lockstep.benchmarks.load.LoadSession;
+import io.lockstep.benchmarks.load.SbeSetup;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
