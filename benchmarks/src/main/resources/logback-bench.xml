@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The results are a table on stdout. A bench empties its stores again and again, which is worth no warning. -->
+<!-- Results go to standard output. The benchmark empties its stores on purpose, so those warnings are hidden. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

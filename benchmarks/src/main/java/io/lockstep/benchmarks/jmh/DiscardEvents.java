@@ -22,9 +22,9 @@ final class DiscardEvents implements ExchangeEvents
 {
     /** Fills. */
     long tradeCount;
-    /** Orders that ended other than by a fill. */
+    /** Orders that closed without a complete fill. */
     long closedCount;
-    /** Commands that were refused. */
+    /** Rejected commands. */
     long rejectedCount;
 
     @Override

@@ -29,10 +29,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/**
- * Every benchmark runs, once and too briefly to mean anything: one that has rotted is found here and not on the day
- * that its figure is wanted.
- */
+/** Runs every JMH benchmark once, too briefly to measure, so that a broken one fails the build. */
 class BenchmarkSmokeTest
 {
     private static final Path SOURCES = Path.of("src/main/java");

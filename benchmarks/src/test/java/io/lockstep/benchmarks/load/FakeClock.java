@@ -3,7 +3,7 @@ package io.lockstep.benchmarks.load;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
-/** Time that only idling moves, a step each. */
+/** A clock that advances by one step each time the run idles. */
 final class FakeClock implements NanoClock, IdleStrategy
 {
     private final long stepNs;

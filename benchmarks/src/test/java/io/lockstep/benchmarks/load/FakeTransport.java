@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
-/** An exchange that answers after a fixed time, and does what a test wants in between. */
+/** A transport that responds after a fixed delay, with hooks for injecting stalls and failures. */
 final class FakeTransport implements OrderTransport
 {
     private record Waiting(ScheduledCommand command, long answerNs)

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The rig itself: if it lies, every figure does. */
+/** Checks the open-loop run against a fake clock and transport, because every latency figure depends on it. */
 class LoadRunTest
 {
     private static final long STEP_NS = 10_000;

@@ -26,7 +26,7 @@ import java.util.stream.StreamSupport;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** A page in headless Chromium. What is asked for is waited for. */
+/** A page in headless Chromium. Every lookup waits for its element. */
 final class Browser implements AutoCloseable
 {
     private static final String HOW_TO_INSTALL =

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The process as the operating system sees it, and what it is told. No exchange runs here. */
+/** The live market's process: configuration, signals and exit codes. No exchange runs here. */
 @Tag("system")
 class LiveMarketTest
 {

@@ -32,7 +32,7 @@ import java.util.function.ToLongFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The market beside a real exchange and a real gateway, as people use it. */
+/** The live market against a real node and gateway, as its users see it. */
 @Tag("system")
 class MarketMakerTest
 {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The market on a new exchange, without a gateway. Its quotes stand, and it goes as fast as it can. */
+/** Fixture: the live market on a new exchange, without a gateway, with its quotes placed and no throttle. */
 final class NewMarket implements AutoCloseable
 {
     private static final long CHAIN_ID = 42;

@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the flow decides, seen by itself: the same for the same seed, and sane however long it goes on. */
+/** The generated orders, without an exchange: deterministic for a seed, and valid over long runs. */
 class OrderFlowGeneratorTest
 {
     private static final long RUN = 12;

@@ -19,10 +19,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * On a real exchange, the same seed gives the same events but for their times; another seed gives other trades.
+ * On a real exchange, one seed yields the same events except for their times, and another seed yields other trades.
  * <p>
- * On a busy machine a client sends again what is not answered soon. That changes nothing, but a refusal is then
- * recorded twice, so refusals are left out.
+ * Rejects are ignored: on a busy machine the client resends a command, and its reject is then recorded twice.
  */
 @Tag("system")
 class SameSeedTest

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Slow alone, quick in company. */
+/** The market steps slowly while it is alone, and fast after the events of other clients. */
 class StepThrottleTest
 {
     private static final long QUIET_STEP_NS = 800;

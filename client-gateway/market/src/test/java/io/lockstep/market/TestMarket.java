@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Properties;
 
-/** An exchange of one node and its gateway, and the live market beside them once it is started. */
+/** Fixture: one node, a gateway and, once started, the live market. */
 final class TestMarket implements AutoCloseable
 {
     private static final long CHAIN_ID = 42;

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The market on a real exchange where things happen that it has not done. */
+/** The trading loop on a real exchange, across a failover and with other clients' events. */
 @Tag("system")
 @Timeout(120)
 class TradingLoopTest

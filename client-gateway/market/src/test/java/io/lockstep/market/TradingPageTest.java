@@ -24,8 +24,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The gateway's trading page, as somebody uses it who trades in the live market. One exchange and one browser for all,
- * because they take longest to start.
+ * The gateway's trading page in a browser, trading against the live market. All tests share one exchange and one
+ * browser, because those are slow to start.
  */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
