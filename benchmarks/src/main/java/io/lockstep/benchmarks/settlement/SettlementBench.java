@@ -97,7 +97,7 @@ public final class SettlementBench implements Callable<Integer>
     /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
-        System.setProperty(SentStatements.PROPERTY, SentStatements.class.getName());
+        System.setProperty(StatementCounter.PROPERTY, StatementCounter.class.getName());
         System.exit(new CommandLine(new SettlementBench())
             .setExecutionExceptionHandler((ex, commandLine, parsed) ->
             {
@@ -142,20 +142,20 @@ public final class SettlementBench implements Callable<Integer>
         }
     }
 
-    private RunningSink kafka(final MadeTrades made)
+    private RunningSink kafka(final TradeGenerator made)
     {
         final SinkStatus status = new SinkStatus();
         kafkaSink = new KafkaSink(configuration, status, WRITER);
         return run(kafkaSink, status, made);
     }
 
-    private RunningSink cql(final MadeTrades made)
+    private RunningSink cql(final TradeGenerator made)
     {
         final SinkStatus status = new SinkStatus();
         return run(new CqlSink(configuration, status, WRITER), status, made);
     }
 
-    private RunningSink run(final EventSink sink, final SinkStatus status, final MadeTrades made)
+    private RunningSink run(final EventSink sink, final SinkStatus status, final TradeGenerator made)
     {
         return new RunningSink(
             sink, status, made.journal(), configuration.journalDir(), configuration.batchMaxEvents());
@@ -171,7 +171,7 @@ public final class SettlementBench implements Callable<Integer>
     {
         System.out.println("| store | trades/s | rows or records a trade | requests a trade | bytes sent a trade |");
         System.out.println("|---|---|---|---|---|");
-        try (MadeTrades made = new MadeTrades(configuration.journalDir().resolve("throughput")))
+        try (TradeGenerator made = new TradeGenerator(configuration.journalDir().resolve("throughput")))
         {
             made.add(trades);
             final long events = made.journal().lastEventSeq();
@@ -180,14 +180,14 @@ public final class SettlementBench implements Callable<Integer>
                 eraser.emptyKafka();
                 return kafka(made);
             });
-            measure("Cassandra", events, SentStatements::total, () ->
+            measure("Cassandra", events, StatementCounter::total, () ->
             {
                 eraser.emptyCql();
                 return cql(made);
             });
         }
         System.out.printf("%n| table | rows a trade | bytes of their values |%n|---|---|---|%n");
-        SentStatements.byTable().forEach((table, sent) ->
+        StatementCounter.byTable().forEach((table, sent) ->
         {
             // Skip tables that only the one-time account set-up writes.
             if (sent.rows() * LEAST_SHARE >= trades)
@@ -207,13 +207,13 @@ public final class SettlementBench implements Callable<Integer>
         {
             try (RunningSink sink = start.get())
             {
-                SentStatements.count(0 == round);
+                StatementCounter.count(0 == round);
                 sink.await(0);
                 final StoreTraffic before = totals.get();
                 final long beginNs = System.nanoTime();
                 sink.await(events);
                 final double rate = trades * 1e9 / (System.nanoTime() - beginNs);
-                SentStatements.count(false);
+                StatementCounter.count(false);
                 System.err.printf(Locale.ROOT, "%s, %s: %,.0f trades/s%n", name,
                     round > 0 ? "round " + round + " of " + rounds : "warming up", rate);
                 sent = 0 == round ? totals.get().minus(before) : sent;
@@ -255,10 +255,10 @@ public final class SettlementBench implements Callable<Integer>
     {
         eraser.emptyKafka();
         eraser.emptyCql();
-        final TradeAges kafkaAges = new TradeAges(rate * durationS);
-        final TradeAges tradeAges = new TradeAges(rate * durationS);
-        final TradeAges cqlAges = new TradeAges(rate * durationS);
-        try (MadeTrades made = new MadeTrades(configuration.journalDir().resolve("rate-" + rate));
+        final TradeLatencyTracker kafkaAges = new TradeLatencyTracker(rate * durationS);
+        final TradeLatencyTracker tradeAges = new TradeLatencyTracker(rate * durationS);
+        final TradeLatencyTracker cqlAges = new TradeLatencyTracker(rate * durationS);
+        try (TradeGenerator made = new TradeGenerator(configuration.journalDir().resolve("rate-" + rate));
             RunningSink kafka = kafka(made);
             RunningSink cql = cql(made))
         {
@@ -292,13 +292,13 @@ public final class SettlementBench implements Callable<Integer>
         }
     }
 
-    private static String inMs(final TradeAges ages)
+    private static String inMs(final TradeLatencyTracker ages)
     {
         return String.format(Locale.ROOT, "%,d / %,d ms",
             TimeUnit.NANOSECONDS.toMillis(ages.at(50)), TimeUnit.NANOSECONDS.toMillis(ages.at(99)));
     }
 
-    private void feed(final MadeTrades made, final int rate, final List<TradeAges> stores)
+    private void feed(final TradeGenerator made, final int rate, final List<TradeLatencyTracker> stores)
     {
         final long intervalNs = TimeUnit.SECONDS.toNanos(1) / rate;
         long dueNs = System.nanoTime();
@@ -309,7 +309,7 @@ public final class SettlementBench implements Callable<Integer>
                 LockSupport.parkNanos(LOOK_NS);
             }
             made.add();
-            for (final TradeAges ages : stores)
+            for (final TradeLatencyTracker ages : stores)
             {
                 ages.made(made.journal().lastEventSeq(), dueNs);
             }
@@ -319,7 +319,7 @@ public final class SettlementBench implements Callable<Integer>
 
     private void catchUp() throws Exception
     {
-        try (MadeTrades made = new MadeTrades(configuration.journalDir()))
+        try (TradeGenerator made = new TradeGenerator(configuration.journalDir()))
         {
             made.add(backlogOrders / 2);
             final long events = made.journal().lastEventSeq();

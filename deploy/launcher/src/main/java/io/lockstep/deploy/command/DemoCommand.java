@@ -1,8 +1,8 @@
 package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
-import io.lockstep.deploy.demo.Checks;
-import io.lockstep.deploy.demo.Demo;
+import io.lockstep.deploy.demo.CheckReporter;
+import io.lockstep.deploy.demo.DemoScenario;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
@@ -60,7 +60,7 @@ public final class DemoCommand implements Callable<Integer>
         {
             TemporaryExchange.requireEmpty(spec, dir);
         }
-        final Checks checks = new Checks(System.out);
+        final CheckReporter checks = new CheckReporter(System.out);
         InstanceLock.whileHeld(instance, () ->
         {
             final LocalExchange exchange =
@@ -114,10 +114,10 @@ public final class DemoCommand implements Callable<Integer>
         instance.forget();
     }
 
-    private void demonstrate(final Checks checks, final Instance instance, final LocalExchange exchange)
+    private void demonstrate(final CheckReporter checks, final Instance instance, final LocalExchange exchange)
     {
         final InstanceSettings settings = InstanceSettings.create(ports.givenOrFree(), profile);
-        new Demo(checks, instance, exchange).run(settings);
+        new DemoScenario(checks, instance, exchange).run(settings);
         if (!keep && instance.exists())
         {
             checks.step("Stop all processes", () ->

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.command;
 
-import io.lockstep.deploy.demo.Checks;
-import io.lockstep.deploy.demo.LocalSite;
-import io.lockstep.deploy.demo.Smoke;
+import io.lockstep.deploy.demo.CheckReporter;
+import io.lockstep.deploy.demo.LocalSmokeTarget;
+import io.lockstep.deploy.demo.SmokeScenario;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -72,8 +72,8 @@ public final class DrillCommand implements Callable<Integer>
         exchange.up(Set.copyOf(nodes));
         progress.say("the nodes are restored up to eventSeq " + new NodeStatus(instance).of(0).get("eventSeq"));
         exchange.up(Set.of(Instance.GATEWAY));
-        final Checks checks = new Checks(System.out);
-        new Smoke(checks, new LocalSite(instance, exchange)).run();
+        final CheckReporter checks = new CheckReporter(System.out);
+        new SmokeScenario(checks, new LocalSmokeTarget(instance, exchange)).run();
         return checks.summary();
     }
 }

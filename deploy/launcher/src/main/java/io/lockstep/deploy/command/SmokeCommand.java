@@ -1,11 +1,11 @@
 package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
-import io.lockstep.deploy.demo.Checks;
-import io.lockstep.deploy.demo.LocalSite;
-import io.lockstep.deploy.demo.Machines;
-import io.lockstep.deploy.demo.Site;
-import io.lockstep.deploy.demo.Smoke;
+import io.lockstep.deploy.demo.CheckReporter;
+import io.lockstep.deploy.demo.LocalSmokeTarget;
+import io.lockstep.deploy.demo.RemoteSmokeTarget;
+import io.lockstep.deploy.demo.SmokeScenario;
+import io.lockstep.deploy.demo.SmokeTarget;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
@@ -64,13 +64,13 @@ public final class SmokeCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        final Checks checks = new Checks(System.out, TIMEOUT_MS);
-        new Smoke(checks, null == elsewhere ? here() :
-            new Machines(elsewhere.gateway, elsewhere.processes, elsewhere.keys)).run();
+        final CheckReporter checks = new CheckReporter(System.out, TIMEOUT_MS);
+        new SmokeScenario(checks, null == elsewhere ? here() :
+            new RemoteSmokeTarget(elsewhere.gateway, elsewhere.processes, elsewhere.keys)).run();
         return checks.summary() ? 0 : 1;
     }
 
-    private Site here()
+    private SmokeTarget here()
     {
         final Instance instance = instanceOption.instance();
         final LocalExchange exchange =
@@ -80,6 +80,6 @@ public final class SmokeCommand implements Callable<Integer>
             throw new CommandFailure(
                 "nothing is running in " + instance.dir() + "; start it with: " + instance.command("up"));
         }
-        return new LocalSite(instance, exchange);
+        return new LocalSmokeTarget(instance, exchange);
     }
 }

@@ -11,21 +11,21 @@ import java.util.List;
  */
 final class ControlSteps
 {
-    private final World world;
-    private final Checks checks;
-    private final Market market;
-    private final Trader ann;
-    private final Trader ben;
-    private final Trader cat;
+    private final DemoContext world;
+    private final CheckReporter checks;
+    private final DemoClient market;
+    private final DemoTrader ann;
+    private final DemoTrader ben;
+    private final DemoTrader cat;
 
-    ControlSteps(final World world)
+    ControlSteps(final DemoContext world)
     {
         this.world = world;
         this.checks = world.checks();
         this.market = world.market();
-        this.ann = new Trader(world, Market.ANN);
-        this.ben = new Trader(world, Market.BEN);
-        this.cat = new Trader(world, Market.CAT);
+        this.ann = new DemoTrader(world, DemoClient.ANN);
+        this.ben = new DemoTrader(world, DemoClient.BEN);
+        this.cat = new DemoTrader(world, DemoClient.CAT);
     }
 
     void haltAndReopen()
@@ -35,10 +35,10 @@ final class ControlSteps
             market.administer("trading-halt", "reason", "demonstration").code() + " " + shownStatus());
         // Later steps trade in this market.
         checks.equal("the BTC market reopens", 200, market.administer(
-            "instrument-status", "symbol", Market.SYMBOL, "instrumentStatus", "TRADING").code());
+            "instrument-status", "symbol", DemoClient.SYMBOL, "instrumentStatus", "TRADING").code());
         cat.places("400 INSTRUMENT_NOT_TRADING", buy("0.1", "1900"));
         checks.equal("a cancel during the halt", "CANCELED 0",
-            Trader.standing(cat.send("DELETE", "order", "orderId", String.valueOf(bid))));
+            DemoTrader.standing(cat.send("DELETE", "order", "orderId", String.valueOf(bid))));
         becomes("CANCEL_ONLY", "CANCEL_ONLY");
         cat.places("400 INSTRUMENT_NOT_TRADING", buy("0.1", "1900"));
         becomes("POST_ONLY", "TRADING");
@@ -48,11 +48,12 @@ final class ControlSteps
         // An opening auction: the book stays crossed until trading opens, and both sides then pay the maker fee.
         becomes("PRE_OPEN", "HALT");
         final Object collected = cat.places("NEW 0", buy("0.5", "2005"));
-        checks.equal("bids and asks", "[2005.00 0.5000, 1900.00 0.1000] [2005.00 0.1000]", market.book(Trader.SYMBOL));
+        checks.equal(
+            "bids and asks", "[2005.00 0.5000, 1900.00 0.1000] [2005.00 0.1000]", market.book(DemoTrader.SYMBOL));
         becomes("TRADING", "TRADING");
         cat.sees("the order that crossed the book", collected, "FILLED 0.5");
         cat.hasFills(collected, "0.5 at 2005 less 0.0005 ETH");
-        checks.equal("bids and asks", "[1900.00 0.1000] []", market.book(Trader.SYMBOL));
+        checks.equal("bids and asks", "[1900.00 0.1000] []", market.book(DemoTrader.SYMBOL));
         ben.hasOpen();
         ben.owns("99998.4", "0", "1003196.4044", "0");
         cat.owns("100001.3977", "0", "997194.3", "0");
@@ -68,7 +69,7 @@ final class ControlSteps
         ann.owns("100000.1995", "0", "999604.4999", "0");
         ann.places("400 ACCOUNT_NOT_ACTIVE", buy("0.1", "1900"));
         checks.equal("a withdrawal while suspended", "400 ACCOUNT_NOT_ACTIVE",
-            market.transfer(false, "while-suspended", ann.accountId(), Market.USDT, "1").rejection());
+            market.transfer(false, "while-suspended", ann.accountId(), DemoClient.USDT, "1").rejection());
         checks.equal("canTrade of 1003", false, market.account(ann.accountId()).get("canTrade"));
         market.administer("account-updates", "accountId", Long.toString(ann.accountId()), "accountStatus", "ACTIVE");
         checks.equal("canTrade of 1003 afterwards", true, market.account(ann.accountId()).get("canTrade"));
@@ -97,14 +98,14 @@ final class ControlSteps
     private void becomes(final String status, final String shown)
     {
         final int code = market.administer("instrument-status",
-            "symbol", Trader.SYMBOL, "instrumentStatus", status).code();
+            "symbol", DemoTrader.SYMBOL, "instrumentStatus", status).code();
         checks.equal(
             "the market becomes " + status + ", exchangeInfo says", "200 " + shown, code + " " + shownStatus());
     }
 
     private Object shownStatus()
     {
-        final List<?> symbols = (List<?>)market.http().open("/api/v3/exchangeInfo", "symbol", Trader.SYMBOL).json()
+        final List<?> symbols = (List<?>)market.http().open("/api/v3/exchangeInfo", "symbol", DemoTrader.SYMBOL).json()
             .getOrDefault("symbols", List.of());
         return symbols.isEmpty() ? "nothing" : Json.asObject(symbols.get(0)).get("status");
     }

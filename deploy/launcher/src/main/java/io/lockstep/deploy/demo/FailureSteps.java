@@ -29,13 +29,13 @@ final class FailureSteps
 {
     private static final int ORDERS_AROUND_KILL = 1_000;
 
-    private final World world;
-    private final Checks checks;
+    private final DemoContext world;
+    private final CheckReporter checks;
     private final TradingSteps trading;
     private int killed = NodeStatus.NO_LEADER;
     private String stateHash;
 
-    FailureSteps(final World world, final TradingSteps trading)
+    FailureSteps(final DemoContext world, final TradingSteps trading)
     {
         this.world = world;
         this.checks = world.checks();
@@ -95,7 +95,7 @@ final class FailureSteps
             final long[] anyBalance = new long[1];
             checks.eventually("the gateway answers", () ->
             {
-                final long[] balance = world.market().balance(Market.SELLER, Market.BTC);
+                final long[] balance = world.market().balance(DemoClient.SELLER, DemoClient.BTC);
                 anyBalance[0] = null == balance ? -1 : balance[0];
                 return null == balance ? "no answer" : "";
             });

@@ -20,10 +20,10 @@ final class KafkaSteps
     /** Deposits that {@link #payInAndOut()} applies. */
     static final int DEPOSITS = 1;
 
-    private final World world;
-    private final Checks checks;
+    private final DemoContext world;
+    private final CheckReporter checks;
 
-    KafkaSteps(final World world)
+    KafkaSteps(final DemoContext world)
     {
         this.world = world;
         this.checks = world.checks();
@@ -32,7 +32,7 @@ final class KafkaSteps
     /** Leaves the balance of account 1001 unchanged. */
     void payInAndOut() throws Exception
     {
-        final long before = world.market().balance(Market.SELLER, Market.BTC)[0];
+        final long before = world.market().balance(DemoClient.SELLER, DemoClient.BTC)[0];
         final String deposit = operation("TransferIn", "kafka-1", "300000000");
         ask(deposit, deposit, operation("TransferOut", "kafka-2", "30000000000000000"), "{\"type\":\"TransferIn\"",
             operation("TransferOut", "kafka-3", "300000000"));
@@ -43,13 +43,13 @@ final class KafkaSteps
             final List<String> codes = codes();
             return codes.equals(expected) ? "" : codes.toString();
         });
-        world.balance(Market.SELLER, Market.BTC, before, 0);
+        world.balance(DemoClient.SELLER, DemoClient.BTC, before, 0);
     }
 
     private static String operation(final String type, final String requestId, final String amount)
     {
         return "{\"type\":\"" + type + "\",\"data\":{\"request_id\":\"" + requestId + "\",\"user_id\":" +
-            Market.SELLER + ",\"asset_id\":" + Market.BTC + ",\"amount\":" + amount + "}}";
+            DemoClient.SELLER + ",\"asset_id\":" + DemoClient.BTC + ",\"amount\":" + amount + "}}";
     }
 
     private void ask(final String... operations) throws Exception
@@ -62,7 +62,7 @@ final class KafkaSteps
             for (final String operation : operations)
             {
                 producer.send(
-                    new ProducerRecord<>("balance.operations", Long.toString(Market.SELLER), operation)).get();
+                    new ProducerRecord<>("balance.operations", Long.toString(DemoClient.SELLER), operation)).get();
             }
         }
     }

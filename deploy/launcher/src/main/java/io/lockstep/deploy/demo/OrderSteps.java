@@ -6,9 +6,9 @@ import io.lockstep.deploy.parts.Json;
 import java.util.Map;
 import java.util.TreeMap;
 
-import static io.lockstep.deploy.demo.Market.BTC;
-import static io.lockstep.deploy.demo.Market.ETH;
-import static io.lockstep.deploy.demo.Market.USDT;
+import static io.lockstep.deploy.demo.DemoClient.BTC;
+import static io.lockstep.deploy.demo.DemoClient.ETH;
+import static io.lockstep.deploy.demo.DemoClient.USDT;
 
 /**
  * Demo steps for every order type and amendment, over HTTP, in a separate market with three users. Makers pay 10 basis
@@ -26,31 +26,31 @@ final class OrderSteps
         new TreeMap<>(Map.of(BTC, "10000", USDT, "1000000", ETH, "100000"));
     private static final long EXPIRY_MS = 2_000;
 
-    private final World world;
-    private final Checks checks;
-    private final Trader ann;
-    private final Trader ben;
-    private final Trader cat;
+    private final DemoContext world;
+    private final CheckReporter checks;
+    private final DemoTrader ann;
+    private final DemoTrader ben;
+    private final DemoTrader cat;
     private Object partlyFilled;
 
-    OrderSteps(final World world)
+    OrderSteps(final DemoContext world)
     {
         this.world = world;
         this.checks = world.checks();
-        this.ann = new Trader(world, Market.ANN);
-        this.ben = new Trader(world, Market.BEN);
-        this.cat = new Trader(world, Market.CAT);
+        this.ann = new DemoTrader(world, DemoClient.ANN);
+        this.ben = new DemoTrader(world, DemoClient.BEN);
+        this.cat = new DemoTrader(world, DemoClient.CAT);
     }
 
     void createMarket()
     {
-        final Market market = world.market();
-        checks.equal("instrument " + Trader.SYMBOL, 200, market.administer("instruments",
-            "instrumentId", "2", "symbol", Trader.SYMBOL, "baseAsset", "ETH", "quoteAsset", "USDT",
+        final DemoClient market = world.market();
+        checks.equal("instrument " + DemoTrader.SYMBOL, 200, market.administer("instruments",
+            "instrumentId", "2", "symbol", DemoTrader.SYMBOL, "baseAsset", "ETH", "quoteAsset", "USDT",
             "priceScale", "2", "quantityScale", "4", "tickSize", "0.01", "maxPrice", "1000000",
             "lotSize", "0.0001", "maxQuantity", "100000", "minNotional", "10", "maxNotional", "1000000000",
             "makerFeeBps", "10", "takerFeeBps", "20").code());
-        for (final Trader trader : new Trader[]{ann, ben, cat})
+        for (final DemoTrader trader : new DemoTrader[]{ann, ben, cat})
         {
             final long accountId = trader.accountId();
             market.administer("accounts", "accountId", Long.toString(accountId));
@@ -58,7 +58,7 @@ final class OrderSteps
             for (final Map.Entry<Integer, String> fund : FUNDS.entrySet())
             {
                 final String requestId = "funds-" + accountId + "-" + fund.getKey();
-                checks.equal(accountId + " has " + Market.code(fund.getKey()), fund.getValue() + ".00000000",
+                checks.equal(accountId + " has " + DemoClient.code(fund.getKey()), fund.getValue() + ".00000000",
                     market.transfer(true, requestId, accountId, fund.getKey(), fund.getValue()).json().get("avail"));
             }
         }
@@ -142,7 +142,7 @@ final class OrderSteps
         cat.owns("100000.8982", "0", "998046.8", "150");
         checks.eventually("the GTD order expires", () ->
         {
-            final String standing = Trader.standing(cat.order(shortLived));
+            final String standing = DemoTrader.standing(cat.order(shortLived));
             return "EXPIRED 0".equals(standing) ? "" : standing;
         });
         cat.owns("100000.8982", "0", "998196.8", "0");
@@ -167,7 +167,7 @@ final class OrderSteps
         cat.owns("100000.8982", "0", "998196.8", "0");
     }
 
-    private static Reply replace(final Trader trader, final Object orderId, final String quantity)
+    private static Reply replace(final DemoTrader trader, final Object orderId, final String quantity)
     {
         return trader.send("POST", "order/cancelReplace", "cancelReplaceMode", "STOP_ON_FAILURE",
             "cancelOrderId", String.valueOf(orderId), "side", "SELL", "type", "LIMIT", "timeInForce", "GTC",
@@ -176,6 +176,6 @@ final class OrderSteps
 
     private void book(final String bids, final String asks)
     {
-        world.checks().equal("bids and asks", "[" + bids + "] [" + asks + "]", world.market().book(Trader.SYMBOL));
+        world.checks().equal("bids and asks", "[" + bids + "] [" + asks + "]", world.market().book(DemoTrader.SYMBOL));
     }
 }

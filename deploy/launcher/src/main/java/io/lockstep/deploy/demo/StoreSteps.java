@@ -1,7 +1,7 @@
 package io.lockstep.deploy.demo;
 
+import io.lockstep.deploy.demo.DemoStoreReader.Event;
 import io.lockstep.deploy.parts.Json;
-import io.lockstep.deploy.demo.Stores.Event;
 import io.lockstep.sbe.event.TradeDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -15,10 +15,10 @@ final class StoreSteps
 {
     private static final String KEYSPACE = "trading";
 
-    private final World world;
-    private final Checks checks;
+    private final DemoContext world;
+    private final CheckReporter checks;
 
-    StoreSteps(final World world)
+    StoreSteps(final DemoContext world)
     {
         this.world = world;
         this.checks = world.checks();
@@ -28,11 +28,11 @@ final class StoreSteps
     void check(final int depositCount, final int tradeCount)
     {
         world.awaitStores();
-        try (Stores stores = new Stores(world.instance()))
+        try (DemoStoreReader stores = new DemoStoreReader(world.instance()))
         {
             final List<Event> events = stores.topic("engine.outputs");
             checkSequence(events);
-            checkTrades(stores, Stores.trades(events), tradeCount);
+            checkTrades(stores, DemoStoreReader.trades(events), tradeCount);
             checkOrders(stores);
             checkLedger(stores, depositCount);
             checkBalanceEvents(stores);
@@ -57,7 +57,7 @@ final class StoreSteps
             "the engine is at " + head);
     }
 
-    private void checkTrades(final Stores stores, final List<TradeDecoder> trades, final int tradeCount)
+    private void checkTrades(final DemoStoreReader stores, final List<TradeDecoder> trades, final int tradeCount)
     {
         checks.equal("trades among the engine's events", tradeCount, trades.size());
         final List<Map<String, Object>> rows = stores.rows("SELECT * FROM " + KEYSPACE + ".settled_trades");
@@ -66,7 +66,7 @@ final class StoreSteps
         {
             final Map<String, Object> row = rows.stream()
                 .filter((each) -> each.get("trade_id").equals(trade.tradeId())).findFirst().orElse(Map.of());
-            final Map<String, Object> wanted = TradeRow.of(trade);
+            final Map<String, Object> wanted = ExpectedTradeRow.of(trade);
             final StringBuilder different = new StringBuilder();
             wanted.forEach((column, value) ->
             {
@@ -83,7 +83,7 @@ final class StoreSteps
             stores.rows("SELECT trade_id FROM " + KEYSPACE + ".user_trades").size());
     }
 
-    private void checkOrders(final Stores stores)
+    private void checkOrders(final DemoStoreReader stores)
     {
         final Map<Object, Object> statusById = new TreeMap<>();
         stores.rows("SELECT order_id, client_order_id, status FROM " + KEYSPACE + ".orders")
@@ -92,7 +92,7 @@ final class StoreSteps
         checks.equal("buy-1 in orders", "FILLED", statusById.get("buy-1"));
     }
 
-    private void checkLedger(final Stores stores, final int depositCount)
+    private void checkLedger(final DemoStoreReader stores, final int depositCount)
     {
         final Map<String, TreeMap<Long, Map<String, Object>>> ledgers = new TreeMap<>();
         for (final Map<String, Object> row : stores.rows("SELECT * FROM " + KEYSPACE + ".balance_ledger"))
@@ -137,7 +137,7 @@ final class StoreSteps
         }
     }
 
-    private void checkBalanceEvents(final Stores stores)
+    private void checkBalanceEvents(final DemoStoreReader stores)
     {
         final Set<String> seen = new HashSet<>();
         int doubled = 0;

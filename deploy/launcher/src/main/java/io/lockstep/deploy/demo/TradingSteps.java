@@ -1,10 +1,10 @@
 package io.lockstep.deploy.demo;
 
-import static io.lockstep.deploy.demo.Market.BTC;
-import static io.lockstep.deploy.demo.Market.BUYER;
-import static io.lockstep.deploy.demo.Market.ETH;
-import static io.lockstep.deploy.demo.Market.SELLER;
-import static io.lockstep.deploy.demo.Market.USDT;
+import static io.lockstep.deploy.demo.DemoClient.BTC;
+import static io.lockstep.deploy.demo.DemoClient.BUYER;
+import static io.lockstep.deploy.demo.DemoClient.ETH;
+import static io.lockstep.deploy.demo.DemoClient.SELLER;
+import static io.lockstep.deploy.demo.DemoClient.USDT;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.OrderRequest;
@@ -29,13 +29,13 @@ final class TradingSteps
 {
     private static final String INSUFFICIENT = "400 INSUFFICIENT_BALANCE";
 
-    private final World world;
-    private final Checks checks;
-    private final Market market;
+    private final DemoContext world;
+    private final CheckReporter checks;
+    private final DemoClient market;
     private Object sellOrderId;
     private Object buyOrderId;
 
-    TradingSteps(final World world)
+    TradingSteps(final DemoContext world)
     {
         this.world = world;
         this.checks = world.checks();
@@ -46,15 +46,15 @@ final class TradingSteps
     {
         for (final int asset : new int[]{BTC, USDT, ETH})
         {
-            checks.equal("asset " + Market.code(asset), 200, market.administer("assets",
-                "assetId", Integer.toString(asset), "code", Market.code(asset),
-                "scale", Integer.toString(Market.SCALE)).code());
+            checks.equal("asset " + DemoClient.code(asset), 200, market.administer("assets",
+                "assetId", Integer.toString(asset), "code", DemoClient.code(asset),
+                "scale", Integer.toString(DemoClient.SCALE)).code());
         }
-        checks.equal("instrument " + Market.SYMBOL, 200, market.administer("instruments",
-            "instrumentId", Integer.toString(Market.INSTRUMENT), "symbol", Market.SYMBOL,
+        checks.equal("instrument " + DemoClient.SYMBOL, 200, market.administer("instruments",
+            "instrumentId", Integer.toString(DemoClient.INSTRUMENT), "symbol", DemoClient.SYMBOL,
             "baseAsset", "BTC", "quoteAsset", "USDT",
-            "priceScale", Integer.toString(Market.PRICE_SCALE),
-            "quantityScale", Integer.toString(Market.QUANTITY_SCALE),
+            "priceScale", Integer.toString(DemoClient.PRICE_SCALE),
+            "quantityScale", Integer.toString(DemoClient.QUANTITY_SCALE),
             "tickSize", "0.01", "maxPrice", "10000000.00",
             "lotSize", "0.000001", "maxQuantity", "100000",
             "minNotional", "1", "maxNotional", "1000000000",
@@ -90,7 +90,7 @@ final class TradingSteps
         final String amount,
         final String available)
     {
-        final String what = (isDeposit ? "deposit of " : "withdrawal of ") + amount + " " + Market.code(asset);
+        final String what = (isDeposit ? "deposit of " : "withdrawal of ") + amount + " " + DemoClient.code(asset);
         final GatewayApi.Reply first = market.transfer(isDeposit, requestId, account, asset, amount);
         checks.equal(what, "200 available " + available, first.code() + " available " + first.json().get("avail"));
         checks.equal(what + " was new", false, first.json().get("duplicate"));
@@ -112,7 +112,7 @@ final class TradingSteps
         checks.equal("BUY 0.01 at 50,000 by 1002", "FILLED", buy.json().get("status"));
         checks.equal("the SELL now", "FILLED", market.order(SELLER, sellOrderId).json().get("status"));
         checks.equal("quote amount", 50_000_000_000L,
-            Market.raw(buy.json().getOrDefault("cummulativeQuoteQty", "0"), Market.SCALE));
+            DemoClient.raw(buy.json().getOrDefault("cummulativeQuoteQty", "0"), DemoClient.SCALE));
 
         // The taker pays 20 basis points of 0.01 BTC, the maker 10 basis points of 500 USDT.
         final Map<String, Object> fill = first(buy.json().get("fills"));
@@ -132,7 +132,7 @@ final class TradingSteps
         final Object orderId = order.json().get("orderId");
         checks.equal("BUY 0.01 at 40,000 by 1002 rests", "NEW", order.json().get("status"));
         world.balance(BUYER, USDT, 9_910_000_000_000L, 40_000_000_000L);
-        final Object bids = market.http().open("/api/v3/depth", "symbol", Market.SYMBOL).json().get("bids");
+        final Object bids = market.http().open("/api/v3/depth", "symbol", DemoClient.SYMBOL).json().get("bids");
         checks.equal("best bid", "[[40000.00, 0.010000]]", String.valueOf(bids));
 
         checks.equal("cancel of another's order", "400 UNKNOWN_ORDER", market.cancel(SELLER, orderId).rejection());
@@ -220,7 +220,7 @@ final class TradingSteps
 
     private static OrderRequest sbeOrder(final String clientOrderId, final Side side, final long quantity)
     {
-        return new OrderRequest().accountId(BUYER).instrumentId(Market.INSTRUMENT).side(side)
+        return new OrderRequest().accountId(BUYER).instrumentId(DemoClient.INSTRUMENT).side(side)
             .orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC)
             .price(5_000_000).quantity(quantity).clientOrderId(clientOrderId);
     }

@@ -5,6 +5,6 @@ import java.util.List;
 /**
  * One transmission of a request and its response, with a result for each action. Times are {@link System#nanoTime()}.
  */
-record Attempt(Request request, long sentNs, long answeredNs, List<Verdict> verdicts)
+record Attempt(Request request, long sentNs, long answeredNs, List<ActionResult> verdicts)
 {
 }

@@ -70,7 +70,7 @@ public final class ClientChaos
     public boolean run(final long firstSeed, final int seeds)
     {
         start();
-        final Tally total = new Tally();
+        final RunCounters total = new RunCounters();
         final List<Long> failed = new ArrayList<>();
         for (int round = 0; round < seeds; round++)
         {
@@ -113,23 +113,23 @@ public final class ClientChaos
         sinks.give("kafka", "pause", "chaos clients");
     }
 
-    private boolean runSeed(final long seed, final Markets markets, final Tally total)
+    private boolean runSeed(final long seed, final Markets markets, final RunCounters total)
     {
         progress.say("seed " + seed);
         final Random random = new Random(seed);
         final Path file = instance.log("history-" + seed);
         final List<String> failures = new ArrayList<>();
         markets.create(instance);
-        try (History history = new History(file))
+        try (ClientHistory history = new ClientHistory(file))
         {
-            try (Clients clients = new Clients(instance, webSockets, markets, history, random))
+            try (ClientPool clients = new ClientPool(instance, webSockets, markets, history, random))
             {
                 clients.start();
                 trade(clients, history, random);
                 clients.finish();
             }
-            final Tally tally = history.tally();
-            history.streams().forEach((stream) -> tally.add(Tally.Note.STREAM_MESSAGES,
+            final RunCounters tally = history.tally();
+            history.streams().forEach((stream) -> tally.add(RunCounters.Note.STREAM_MESSAGES,
                 stream.reports.size() + stream.positions.size() + stream.updates.size() + stream.lists.size()));
             final boolean isTrue = judge(history);
             history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE).forEach(failures::add);
@@ -147,7 +147,7 @@ public final class ClientChaos
         return true;
     }
 
-    private void trade(final Clients clients, final History history, final Random random)
+    private void trade(final ClientPool clients, final ClientHistory history, final Random random)
     {
         final List<Fault> plan = new ArrayList<>(List.of(Fault.values()));
         if (!isShort)
@@ -159,7 +159,7 @@ public final class ClientChaos
         // In a long run, one pause may exceed the timeouts of the clients and the gateway.
         final int longPause = isShort ? -1 : plan.indexOf(Fault.FOLLOWERS_PAUSED);
         final int requests = isShort ? SHORT_REQUESTS : REQUESTS;
-        final Tally tally = history.tally();
+        final RunCounters tally = history.tally();
         for (int i = 0; i < plan.size(); i++)
         {
             final int longestMs = i == longPause ? MAX_PAUSE_MS : MAX_SHORT_PAUSE_MS;
@@ -172,7 +172,7 @@ public final class ClientChaos
         Await.until(STALL_TIMEOUT_MS / 2, () -> tally.missingRequests().isEmpty());
     }
 
-    private static void awaitRequests(final History history, final long count)
+    private static void awaitRequests(final ClientHistory history, final long count)
     {
         while (history.tally().requests() < count)
         {
@@ -185,10 +185,11 @@ public final class ClientChaos
         }
     }
 
-    private boolean judge(final History history)
+    private boolean judge(final ClientHistory history)
     {
         final long lastSeq = Json.number(new NodeStatus(instance).of(faults.awaitCluster()).get("eventSeq"));
-        final List<Finding> findings = Judge.findings(history.attempts(), history.streams(), events.read(lastSeq));
+        final List<Finding> findings =
+            HistoryChecker.findings(history.attempts(), history.streams(), events.read(lastSeq));
         for (final Finding finding : findings)
         {
             history.write("finding: " + finding);

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param orders the orders that it placed or changed.
  */
-record Effect(Action action, Command command, List<RecordedOrder> orders)
+record Effect(Action action, RecordedCommand command, List<RecordedOrder> orders)
 {
     boolean concerns(final long orderId)
     {

@@ -21,7 +21,7 @@ final class EventLedger
     {
     }
 
-    private static final Command START = new Command(0, 0);
+    private static final RecordedCommand START = new RecordedCommand(0, 0);
 
     private final Map<Long, RecordedOrder> orders = new HashMap<>();
     private final Map<Long, List<RecordedOrder>> ordersByAccount = new HashMap<>();
@@ -32,7 +32,7 @@ final class EventLedger
     /** Deferred, because an order's terms are complete only after the last event of its command. */
     private final List<Supplier<Effect>> effectsOfCommand = new ArrayList<>();
     private final List<RecordedOrder> massCancelled = new ArrayList<>();
-    private Command command;
+    private RecordedCommand command;
     private long eventSeq;
     private long newListId;
     private int newListSize;
@@ -44,7 +44,7 @@ final class EventLedger
     void begin(final long seq, final long timeMs)
     {
         eventSeq = seq;
-        command = null == command ? new Command(seq, timeMs) : command;
+        command = null == command ? new RecordedCommand(seq, timeMs) : command;
         command.lastSeq = seq;
     }
 
@@ -96,7 +96,7 @@ final class EventLedger
         orders.put(order.orderId, order);
         ordersByAccount.computeIfAbsent(order.accountId, (id) -> new ArrayList<>()).add(order);
         report(order, "NEW",
-            new OrderFacts(order.orderId, status, order.terms.price(), order.terms.quantity(), 0, 0), null);
+            new OrderSnapshot(order.orderId, status, order.terms.price(), order.terms.quantity(), 0, 0), null);
         if (order.orderId < newListId + newListSize)
         {
             order.listId = newListId;
@@ -125,8 +125,9 @@ final class EventLedger
     void onFill(final long orderId, final Fill fill, final long filled, final long filledQuote, final long leaves)
     {
         final RecordedOrder order = require(orderId);
-        final OrderFacts before = order.facts();
-        report(order, "TRADE", new OrderFacts(orderId, 0 == leaves ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED,
+        final OrderSnapshot before = order.facts();
+        report(
+            order, "TRADE", new OrderSnapshot(orderId, 0 == leaves ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED,
             before.price(), before.quantity(), filled, filledQuote), fill);
     }
 
@@ -154,8 +155,8 @@ final class EventLedger
 
     private void change(final RecordedOrder order, final long price, final long quantity, final Action action)
     {
-        final OrderFacts before = order.facts();
-        report(order, "REPLACED", new OrderFacts(
+        final OrderSnapshot before = order.facts();
+        report(order, "REPLACED", new OrderSnapshot(
             order.orderId, before.status(), price, quantity, before.filled(), before.filledQuote()), null);
         effects.add(new Effect(action, command, List.of(order)));
     }
@@ -204,7 +205,7 @@ final class EventLedger
         balances(accountId, balance.assetId()).add(command, balance);
     }
 
-    private void report(final RecordedOrder order, final String type, final OrderFacts facts, final Fill fill)
+    private void report(final RecordedOrder order, final String type, final OrderSnapshot facts, final Fill fill)
     {
         if (!order.reports.entries.isEmpty() && OrderStatus.FILLED == order.facts().status())
         {

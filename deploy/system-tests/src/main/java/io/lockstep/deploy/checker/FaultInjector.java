@@ -43,11 +43,12 @@ final class FaultInjector
 
     /** @param pauseMs duration of the fault, if it pauses nodes. */
     void inject(
-        final Fault fault, final long pauseMs, final Clients clients, final History history, final Random random)
+        final Fault fault, final long pauseMs, final ClientPool clients, final ClientHistory history,
+        final Random random)
     {
         for (int i = 0; i < MAX_TRIES; i++)
         {
-            history.write("fault: " + Tally.name(fault));
+            history.write("fault: " + RunCounters.name(fault));
             final String outcome = switch (fault)
             {
                 case FOLLOWERS_PAUSED, LEADER_PAUSED -> hold(Fault.LEADER_PAUSED == fault, pauseMs, clients, history);
@@ -58,7 +59,7 @@ final class FaultInjector
             if (null != outcome)
             {
                 history.tally().add(fault, 1);
-                progress.say(history.tally().requests() + " requests; " + Tally.name(fault) + outcome);
+                progress.say(history.tally().requests() + " requests; " + RunCounters.name(fault) + outcome);
                 return;
             }
         }
@@ -68,7 +69,8 @@ final class FaultInjector
      * Stalls the cluster with SIGSTOP, and describes the result. Returns null if the leader changed or responses kept
      * arriving; the attempt then does not count.
      */
-    private String hold(final boolean pausesLeader, final long pauseMs, final Clients clients, final History history)
+    private String hold(
+        final boolean pausesLeader, final long pauseMs, final ClientPool clients, final ClientHistory history)
     {
         final int leader = awaitCluster();
         final Object term = nodes.of(leader).get("leadershipTermId");
@@ -137,7 +139,7 @@ final class FaultInjector
         return "";
     }
 
-    private static String cut(final Clients clients, final Random random)
+    private static String cut(final ClientPool clients, final Random random)
     {
         clients.cutConnections(random);
         return "";

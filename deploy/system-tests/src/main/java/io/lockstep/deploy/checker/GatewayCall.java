@@ -42,7 +42,7 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
     private static String route(final Request request, final Action action, final Map<String, Object> into)
     {
         final Request.Target target = request.target();
-        if (Kind.BATCH_PLACE != request.kind() && Kind.READ_BALANCES != request.kind())
+        if (RequestKind.BATCH_PLACE != request.kind() && RequestKind.READ_BALANCES != request.kind())
         {
             into.put("symbol", Markets.symbol(instrumentId(action)));
         }
@@ -50,13 +50,14 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
         {
             case CANCEL, READ_ORDER:
                 name(target, "orderId", "origClientOrderId", into);
-                return Kind.CANCEL == request.kind() ? "DELETE order order.cancel" : "GET order order.status";
+                return RequestKind.CANCEL == request.kind() ? "DELETE order order.cancel" : "GET order order.status";
             case CANCEL_LIST:
                 name(target, "orderListId", "listClientOrderId", into);
                 return "DELETE orderList orderList.cancel";
             case REPLACE, CANCEL_THEN_PLACE:
                 name(target, "cancelOrderId", "cancelOrigClientOrderId", into);
-                into.put("cancelReplaceMode", Kind.REPLACE == request.kind() ? "STOP_ON_FAILURE" : "ALLOW_FAILURE");
+                into.put(
+                    "cancelReplaceMode", RequestKind.REPLACE == request.kind() ? "STOP_ON_FAILURE" : "ALLOW_FAILURE");
                 order(request.actions().get(request.actions().size() - 1), into);
                 return "POST order/cancelReplace order.cancelReplace";
             case AMEND, AMEND_AND_RENAME:
@@ -113,7 +114,7 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
         into.put("quantity", terms.quantity());
         into.remove("quantity", 0L);
         into.put("newOrderRespType", "FULL");
-        into.put("selfTradePreventionMode", Trader.selfTradePrevention(action.accountId()));
+        into.put("selfTradePreventionMode", AccountClient.selfTradePrevention(action.accountId()));
         putGiven("newClientOrderId", terms.clientOrderId(), into);
         putGiven("quoteOrderQty", terms.quoteQuantity(), into);
         putGiven("goodTillDate", terms.expireTimeMs(), into);
@@ -153,7 +154,7 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
         }
         into.put("listClientOrderId", list.listId());
         into.put("newOrderRespType", "RESULT");
-        into.put("selfTradePreventionMode", Trader.selfTradePrevention(list.accountId()));
+        into.put("selfTradePreventionMode", AccountClient.selfTradePrevention(list.accountId()));
         if (ContingencyType.OCO == list.type())
         {
             into.putAll(Map.of("side", last.side(), "quantity", last.quantity()));

@@ -32,12 +32,12 @@ final class HttpTransport implements Transport, AutoCloseable
 
     private final int port;
     private final Function<Request, ApiKey> keys;
-    private final History history;
+    private final ClientHistory history;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
 
-    HttpTransport(final int port, final Function<Request, ApiKey> keys, final History history)
+    HttpTransport(final int port, final Function<Request, ApiKey> keys, final ClientHistory history)
     {
         this.port = port;
         this.keys = keys;
@@ -65,7 +65,8 @@ final class HttpTransport implements Transport, AutoCloseable
             final int status = Integer.parseInt(line(connection.in()).split(" ")[1]);
             final String body = body(connection.in());
             idle.add(connection);
-            history.read(request, body, () -> GatewayAnswers.verdicts(request, status, Json.parse(body)), handler);
+            history.read(
+                request, body, () -> GatewayResponseParser.verdicts(request, status, Json.parse(body)), handler);
         }
         catch (final IOException ex)
         {
@@ -73,8 +74,9 @@ final class HttpTransport implements Transport, AutoCloseable
             {
                 close(connection);
             }
-            final Verdict.Outcome outcome = null == connection ? Verdict.Outcome.NOT_SENT : Verdict.Outcome.UNKNOWN;
-            handler.onAnswer(Verdict.onAll(request, outcome, "no answer"), ex.toString());
+            final ActionResult.Outcome outcome =
+                null == connection ? ActionResult.Outcome.NOT_SENT : ActionResult.Outcome.UNKNOWN;
+            handler.onAnswer(ActionResult.onAll(request, outcome, "no answer"), ex.toString());
         }
     }
 

@@ -31,11 +31,11 @@ final class KafkaTransport implements Transport, AutoCloseable
     private final KafkaProducer<String, String> producer;
     private final KafkaConsumer<String, String> consumer;
     private final Map<Place, CompletableFuture<String>> answers = new ConcurrentHashMap<>();
-    private final History history;
+    private final ClientHistory history;
     private final Thread thread;
     private volatile boolean isClosed;
 
-    KafkaTransport(final int port, final History history)
+    KafkaTransport(final int port, final ClientHistory history)
     {
         this.history = history;
         final String broker = "127.0.0.1:" + port;
@@ -55,7 +55,7 @@ final class KafkaTransport implements Transport, AutoCloseable
     public void send(final Request request, final AnswerHandler handler)
     {
         final Action.Money money = (Action.Money)request.actions().get(0);
-        final String value = "{\"type\":\"" + (Kind.DEPOSIT == request.kind() ? "TransferIn" : "TransferOut") +
+        final String value = "{\"type\":\"" + (RequestKind.DEPOSIT == request.kind() ? "TransferIn" : "TransferOut") +
             "\",\"data\":" + GatewayCall.json(new TreeMap<>(Map.of(
                 "request_id", money.transferId(), "user_id", money.accountId(), "asset_id", money.assetId(),
                 "amount", money.amount(), "timestamp", request.timestampMs()))) + '}';
@@ -63,7 +63,8 @@ final class KafkaTransport implements Transport, AutoCloseable
         {
             if (null != error)
             {
-                handler.onAnswer(Verdict.onAll(request, Verdict.Outcome.UNKNOWN, "not written"), error.toString());
+                handler.onAnswer(
+                    ActionResult.onAll(request, ActionResult.Outcome.UNKNOWN, "not written"), error.toString());
                 return;
             }
             answer(new Place(written.partition(), written.offset())).thenAccept((text) -> history.read(
@@ -76,13 +77,13 @@ final class KafkaTransport implements Transport, AutoCloseable
         return answers.computeIfAbsent(place, (key) -> new CompletableFuture<>());
     }
 
-    private static Verdict verdict(final Action.Money money, final Map<String, Object> json)
+    private static ActionResult verdict(final Action.Money money, final Map<String, Object> json)
     {
         if (!Boolean.TRUE.equals(json.get("success")))
         {
-            return Verdict.rejected(json.get("code").toString());
+            return ActionResult.rejected(json.get("code").toString());
         }
-        return new Verdict(Verdict.Outcome.SUCCESS, "", Boolean.TRUE.equals(json.get("duplicate")), 0,
+        return new ActionResult(ActionResult.Outcome.SUCCESS, "", Boolean.TRUE.equals(json.get("duplicate")), 0,
             Json.number(json.get("event_seq")), 0, 0, List.of(), null, List.of(
             new Balance(money.assetId(), Json.number(json.get("avail_raw")), Json.number(json.get("frozen_raw")))));
     }

@@ -33,7 +33,7 @@ final class RecordedOrder
         this.firstId = terms.clientOrderId();
     }
 
-    OrderFacts facts()
+    OrderSnapshot facts()
     {
         return reports.last().facts();
     }
@@ -65,9 +65,9 @@ final class RecordedOrder
         return reports.entries.stream().map((entry) -> entry.value().fill()).filter(Objects::nonNull).toList();
     }
 
-    boolean heldSince(final long commandSeq, final OrderFacts told)
+    boolean heldSince(final long commandSeq, final OrderSnapshot received)
     {
-        return reports.heldSince(commandSeq, (report) -> report.facts().isToldBy(told));
+        return reports.heldSince(commandSeq, (report) -> report.facts().matches(received));
     }
 
     List<String> describe()

@@ -10,7 +10,8 @@ import java.util.List;
  * @param actions more than one for a batch, and for a cancel with a new order.
  */
 record Request(
-    long id, Way way, Kind kind, boolean hasBinanceRule, long timestampMs, List<Action> actions, Target target)
+    long id, Protocol protocol, RequestKind kind, boolean hasBinanceRule, long timestampMs, List<Action> actions,
+    Target target)
 {
     /** Identifies the order or list to change or read: by the exchange's id, or by the client id if that is 0. */
     record Target(long orderId, String clientId)

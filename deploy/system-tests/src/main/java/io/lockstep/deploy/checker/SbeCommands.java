@@ -51,14 +51,14 @@ final class SbeCommands
     private static OrderRequest order(final Action.Place place)
     {
         return terms(place.terms(), new OrderRequest()).accountId(place.accountId()).instrumentId(place.instrumentId())
-            .selfTradePrevention(Trader.selfTradePrevention(place.accountId()));
+            .selfTradePrevention(AccountClient.selfTradePrevention(place.accountId()));
     }
 
     private static OrderListRequest list(final Action.PlaceList list)
     {
         final OrderListRequest request = new OrderListRequest().accountId(list.accountId())
             .instrumentId(list.instrumentId()).contingencyType(list.type()).clientListId(list.listId())
-            .selfTradePrevention(Trader.selfTradePrevention(list.accountId()));
+            .selfTradePrevention(AccountClient.selfTradePrevention(list.accountId()));
         final List<OrderRequest> orders = List.of(request.first(), request.second(), request.third());
         for (int i = 0; i < list.orders().size(); i++)
         {
@@ -95,9 +95,10 @@ final class SbeCommands
     /**
      * Returns true if the caller sets the request time and so can send an exact copy. Otherwise only the library can.
      */
-    static boolean canCopy(final Kind kind)
+    static boolean canCopy(final RequestKind kind)
     {
-        return Kind.DEPOSIT == kind || Kind.WITHDRAWAL == kind || Kind.HOLD == kind || Kind.TRANSFER == kind;
+        return RequestKind.DEPOSIT == kind || RequestKind.WITHDRAWAL == kind || RequestKind.HOLD == kind ||
+            RequestKind.TRANSFER == kind;
     }
 
     private static long orNull(final long value)

@@ -34,7 +34,8 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 final class SbeTransport implements Transport, AutoCloseable
 {
     private record Pending(
-        Request request, AnswerHandler handler, long deadlineNs, Map<Long, OrderFacts> orders, List<Balance> balances)
+        Request request, AnswerHandler handler, long deadlineNs, Map<Long, OrderSnapshot> orders,
+        List<Balance> balances)
     {
     }
 
@@ -47,7 +48,7 @@ final class SbeTransport implements Transport, AutoCloseable
     private final Thread thread;
     private volatile boolean isClosed;
 
-    SbeTransport(final Instance instance, final History history)
+    SbeTransport(final Instance instance, final ClientHistory history)
     {
         aeronDir = instance.aeronDir("tool-checker-" + ProcessHandle.current().pid());
         driver = MediaDriver.launch(new MediaDriver.Context()
@@ -58,7 +59,7 @@ final class SbeTransport implements Transport, AutoCloseable
             .dirDeleteOnShutdown(true));
         try
         {
-            for (final long errorMs : Trader.CLOCK_ERRORS_MS)
+            for (final long errorMs : AccountClient.CLOCK_ERRORS_MS)
             {
                 sessionsByClockErrorMs.put(errorMs, new Session(instance, errorMs));
             }
@@ -84,7 +85,7 @@ final class SbeTransport implements Transport, AutoCloseable
         while (!isClosed)
         {
             queue.removeIf((pending) ->
-                sessionsByClockErrorMs.get(Trader.clockErrorMs(pending.request().accountId())).offer(pending));
+                sessionsByClockErrorMs.get(AccountClient.clockErrorMs(pending.request().accountId())).offer(pending));
             if (0 == sessionsByClockErrorMs.values().stream().mapToInt((session) -> session.client.poll()).sum())
             {
                 LockSupport.parkNanos(IDLE_NS);
@@ -144,12 +145,12 @@ final class SbeTransport implements Transport, AutoCloseable
             final boolean isOverdue = System.nanoTime() - pending.deadlineNs() > 0;
             if (isOverdue)
             {
-                answer(pending, Verdict.of(Verdict.Outcome.NOT_SENT, "no session"));
+                answer(pending, ActionResult.of(ActionResult.Outcome.NOT_SENT, "no session"));
             }
             return isOverdue;
         }
 
-        private void answer(final Pending pending, final Verdict verdict)
+        private void answer(final Pending pending, final ActionResult verdict)
         {
             pending.handler().onAnswer(List.of(verdict), verdict.toString());
         }
@@ -162,14 +163,14 @@ final class SbeTransport implements Transport, AutoCloseable
             {
                 return;
             }
-            pending.orders().put(report.orderId(), new OrderFacts(report.orderId(), report.orderStatus(),
+            pending.orders().put(report.orderId(), new OrderSnapshot(report.orderId(), report.orderStatus(),
                 EventReader.orZero(report.price()), EventReader.orZero(report.quantity()), report.cumQuantity(),
                 report.cumQuoteAmount()));
             if (Bool.TRUE == report.lastOfCommand())
             {
                 sent.remove(report.correlationId());
-                final List<OrderFacts> orders = List.copyOf(pending.orders().values());
-                answer(pending, new Verdict(Verdict.Outcome.SUCCESS, "", Bool.TRUE == report.duplicate(),
+                final List<OrderSnapshot> orders = List.copyOf(pending.orders().values());
+                answer(pending, new ActionResult(ActionResult.Outcome.SUCCESS, "", Bool.TRUE == report.duplicate(),
                     orders.get(0).orderId(), report.eventSeq(), 0, 0, orders, null, List.of()));
             }
         }
@@ -184,12 +185,12 @@ final class SbeTransport implements Transport, AutoCloseable
             }
             if (RejectCode.NONE != result.code())
             {
-                answer(pending, Verdict.rejected(result.code().name()));
+                answer(pending, ActionResult.rejected(result.code().name()));
                 return;
             }
             final List<Balance> balances = pending.request().actions().get(0) instanceof Action.Money money ?
                 List.of(new Balance(money.assetId(), result.available(), result.held())) : List.of();
-            answer(pending, new Verdict(Verdict.Outcome.SUCCESS, "", Bool.TRUE == result.duplicate(),
+            answer(pending, new ActionResult(ActionResult.Outcome.SUCCESS, "", Bool.TRUE == result.duplicate(),
                 EventReader.orZero(result.orderId()), result.eventSeq(), 0, result.affectedOrders(), List.of(), null,
                 balances));
         }
@@ -205,8 +206,8 @@ final class SbeTransport implements Transport, AutoCloseable
                     (each) -> pending.balances().add(new Balance(each.assetId(), each.available(), each.held())));
                 if (isLast)
                 {
-                    answer(sent.remove(report.correlationId()), new Verdict(
-                        Verdict.Outcome.SUCCESS, "", false, 0, 0, 0, 0, List.of(), null, pending.balances()));
+                    answer(sent.remove(report.correlationId()), new ActionResult(
+                        ActionResult.Outcome.SUCCESS, "", false, 0, 0, 0, 0, List.of(), null, pending.balances()));
                 }
             }
         }
@@ -214,7 +215,7 @@ final class SbeTransport implements Transport, AutoCloseable
         @Override
         public void onOutcomeUnknown(final long correlationId, final int templateId)
         {
-            answer(sent.get(correlationId), Verdict.of(Verdict.Outcome.UNKNOWN, "no answer"));
+            answer(sent.get(correlationId), ActionResult.of(ActionResult.Outcome.UNKNOWN, "no answer"));
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 final class StreamRecording
 {
     /** An execution report. {@code fill} is null unless it reports a trade. */
-    record Report(long eventSeq, String executionType, OrderFacts facts, Fill fill)
+    record Report(long eventSeq, String executionType, OrderSnapshot facts, Fill fill)
     {
     }
 

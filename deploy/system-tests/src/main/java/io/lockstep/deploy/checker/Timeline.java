@@ -7,13 +7,13 @@ import java.util.function.Predicate;
 /** The successive values of an order or a balance. Only a command's final value may be visible to clients. */
 final class Timeline<T>
 {
-    record Entry<T>(Command command, T value)
+    record Entry<T>(RecordedCommand command, T value)
     {
     }
 
     final List<Entry<T>> entries = new ArrayList<>();
 
-    void add(final Command command, final T value)
+    void add(final RecordedCommand command, final T value)
     {
         entries.add(new Entry<>(command, value));
     }

@@ -9,7 +9,7 @@ interface Transport
     interface AnswerHandler
     {
         /** @param text the raw response, for the history file. */
-        void onAnswer(List<Verdict> verdicts, String text);
+        void onAnswer(List<ActionResult> verdicts, String text);
     }
 
     /** The response timeout, after which the outcome counts as unknown. */

@@ -33,13 +33,13 @@ final class WebSocketTransport implements Transport
     private final URI address;
     private final long accountId;
     private final ApiKey key;
-    private final History history;
+    private final ClientHistory history;
     private final boolean readsStream;
     private volatile Session session;
     private long lastId = SUBSCRIPTION_ID;
 
     WebSocketTransport(
-        final HttpClient client, final int port, final long accountId, final ApiKey key, final History history,
+        final HttpClient client, final int port, final long accountId, final ApiKey key, final ClientHistory history,
         final boolean readsStream)
     {
         this.readsStream = readsStream;
@@ -96,7 +96,7 @@ final class WebSocketTransport implements Transport
         }
         else
         {
-            handler.onAnswer(Verdict.onAll(request, Verdict.Outcome.NOT_SENT, "no connection"), "");
+            handler.onAnswer(ActionResult.onAll(request, ActionResult.Outcome.NOT_SENT, "no connection"), "");
         }
     }
 
@@ -161,7 +161,8 @@ final class WebSocketTransport implements Transport
                 final Pending lost = pending.remove(id);
                 if (null != lost)
                 {
-                    lost.handler().onAnswer(Verdict.onAll(lost.request(), Verdict.Outcome.UNKNOWN, "no answer"), "");
+                    lost.handler().onAnswer(
+                        ActionResult.onAll(lost.request(), ActionResult.Outcome.UNKNOWN, "no answer"), "");
                 }
             }
         }
@@ -192,7 +193,7 @@ final class WebSocketTransport implements Transport
             final Pending asked = pending.remove(id);
             if (null != asked)
             {
-                history.read(asked.request(), text, () -> GatewayAnswers.verdicts(
+                history.read(asked.request(), text, () -> GatewayResponseParser.verdicts(
                     asked.request(), status, json.getOrDefault("result", json.get("error"))), asked.handler());
             }
             else if (SUBSCRIPTION_ID == id)
@@ -214,7 +215,7 @@ final class WebSocketTransport implements Transport
                 if (!isBroken)
                 {
                     history.write("account " + accountId + " reads " + text);
-                    GatewayAnswers.record(event, stream);
+                    GatewayResponseParser.record(event, stream);
                     if ("outboundAccountPosition".equals(event.get("e")) && !stream.updates.isEmpty())
                     {
                         lastCompleteUpdate = stream.updates.get(stream.updates.size() - 1);

@@ -32,32 +32,34 @@ final class Story
         return new Action.Money(ACCOUNT, reason, Markets.QUOTE, 100, id, 0);
     }
 
-    static Verdict success(final boolean isDuplicate, final OrderFacts... orders)
+    static ActionResult success(final boolean isDuplicate, final OrderSnapshot... orders)
     {
-        return new Verdict(Verdict.Outcome.SUCCESS, "", isDuplicate, 0 == orders.length ? 0 : orders[0].orderId(), 0, 0,
+        return new ActionResult(
+            ActionResult.Outcome.SUCCESS, "", isDuplicate, 0 == orders.length ? 0 : orders[0].orderId(), 0, 0,
             orders.length, List.of(orders), null, List.of());
     }
 
-    static Verdict paid(final boolean isDuplicate, final String status, final Balance balance)
+    static ActionResult paid(final boolean isDuplicate, final String status, final Balance balance)
     {
-        return new Verdict(
-            Verdict.Outcome.SUCCESS, status, isDuplicate, 0, 0, 0, 0, List.of(), null, List.of(balance));
+        return new ActionResult(
+            ActionResult.Outcome.SUCCESS, status, isDuplicate, 0, 0, 0, 0, List.of(), null, List.of(balance));
     }
 
-    Request request(final Kind kind, final Action... actions)
+    Request request(final RequestKind kind, final Action... actions)
     {
-        return request(Way.HTTP, kind, false, 0, actions);
+        return request(Protocol.HTTP, kind, false, 0, actions);
     }
 
     Request request(
-        final Way way, final Kind kind, final boolean hasBinanceRule, final long orderId, final Action... actions)
+        final Protocol protocol, final RequestKind kind, final boolean hasBinanceRule, final long orderId,
+        final Action... actions)
     {
         return new Request(
-            ++requestId, way, kind, hasBinanceRule, 0, List.of(actions), new Request.Target(orderId, ""));
+            ++requestId, protocol, kind, hasBinanceRule, 0, List.of(actions), new Request.Target(orderId, ""));
     }
 
     /** Send a copy of the request, and get an answer. */
-    void answer(final Request request, final Verdict... verdicts)
+    void answer(final Request request, final ActionResult... verdicts)
     {
         attempts.add(new Attempt(request, ++nowNs, ++nowNs, List.of(verdicts)));
     }
@@ -94,7 +96,7 @@ final class Story
     }
 
     /** @return the order as the events have left it so far. */
-    OrderFacts facts(final long orderId)
+    OrderSnapshot facts(final long orderId)
     {
         return ledger.order(orderId).facts();
     }
@@ -102,7 +104,7 @@ final class Story
     /** Place an order with a true answer. */
     Request place(final long orderId, final Action.Place place)
     {
-        final Request request = request(Kind.LIMIT, place);
+        final Request request = request(RequestKind.LIMIT, place);
         command(placed(orderId, place));
         answer(request, success(false, facts(orderId)));
         return request;
@@ -119,7 +121,7 @@ final class Story
 
     void assertFindings(final Finding.Rule... expected)
     {
-        final List<Finding> findings = Judge.findings(attempts, streams, ledger);
+        final List<Finding> findings = HistoryChecker.findings(attempts, streams, ledger);
         assertEquals(List.of(expected), findings.stream().map(Finding::rule).toList(), findings::toString);
     }
 }

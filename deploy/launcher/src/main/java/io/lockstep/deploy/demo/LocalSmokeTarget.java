@@ -1,0 +1,75 @@
+package io.lockstep.deploy.demo;
+
+import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.tools.ApiKey;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The smoke test's view of an instance on this machine. Single-threaded. */
+public record LocalSmokeTarget(Instance instance, LocalExchange exchange) implements SmokeTarget
+{
+    private static final String KEYSPACE = "trading";
+
+    @Override
+    public GatewayApi http()
+    {
+        return new GatewayApi(instance.settings().ports().gateway());
+    }
+
+    @Override
+    public ApiKey key(final String permission)
+    {
+        return ApiKey.read(instance.apiKeyFile(permission));
+    }
+
+    @Override
+    public Map<String, StatusPage.Answer> pages(final String path)
+    {
+        final PortLayout ports = instance.settings().ports();
+        final Map<String, StatusPage.Answer> pages = new LinkedHashMap<>();
+        for (int node = 0; node < ports.nodes().size(); node++)
+        {
+            pages.put(Instance.node(node), StatusPage.get(ports.nodeHost(node), ports.nodeHttp(node), path));
+        }
+        pages.put(Instance.GATEWAY, StatusPage.get(ports.gateway(), path));
+        if (hasStores())
+        {
+            pages.put(Instance.BRIDGE, StatusPage.get(ports.bridge(), path));
+        }
+        return pages;
+    }
+
+    private boolean hasStores()
+    {
+        return exchange.runningNames().contains(Instance.BRIDGE);
+    }
+
+    @Override
+    public String notReady()
+    {
+        return new SystemStatus(instance, exchange.supervisor()).notReady();
+    }
+
+    @Override
+    public void checkStored(final CheckReporter checks, final Trade trade)
+    {
+        if (!hasStores())
+        {
+            return;
+        }
+        new DemoContext(checks, instance, exchange, null).awaitStores();
+        try (DemoStoreReader stores = new DemoStoreReader(instance))
+        {
+            final List<Map<String, Object>> rows = stores.rows("SELECT buyer_user_id, seller_user_id FROM " +
+                KEYSPACE + ".settled_trades WHERE trade_id = " + trade.id());
+            checks.equal("trade " + trade.id() + " in the database",
+                List.of(Map.of("buyer_user_id", trade.buyer(), "seller_user_id", trade.seller())), rows);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.lockstep.deploy.demo;
+
+import io.lockstep.deploy.cluster.GatewayApi.Reply;
+import io.lockstep.deploy.parts.Json;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The smoke test of a running exchange. It touches no user's market or funds: it trades in its own market between two
+ * accounts of its own, and empties them afterwards. Single-threaded.
+ */
+public final class SmokeScenario
+{
+    private static final String COIN = "SMOKEA";
+    private static final String MONEY = "SMOKEB";
+    private static final String SYMBOL = COIN + '_' + MONEY;
+    /** The highest valid ids, so that they do not collide with ids that a venue assigns in sequence. */
+    private static final int INSTRUMENT = 4096;
+    private static final int MONEY_ASSET = 4096;
+    private static final int COIN_ASSET = 4095;
+    private static final long SELLER = (1L << 53) - 2;
+    private static final long BUYER = (1L << 53) - 3;
+
+    private final CheckReporter checks;
+    private final SmokeTarget site;
+    private final DemoClient desk;
+    private final String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+
+    public SmokeScenario(final CheckReporter checks, final SmokeTarget site)
+    {
+        this.checks = checks;
+        this.site = site;
+        desk = new DemoClient(site.http(), site.key("ADMIN"), site.key("CASHIER"));
+    }
+
+    public void run()
+    {
+        checks.step("Every process is ready and serves its metrics", this::processes);
+        checks.step("Two orders trade in a market of their own", this::trade);
+        checks.step("All nodes have the same state", this::compareNodes);
+    }
+
+    private void processes()
+    {
+        checks.eventually("all are ready", site::notReady);
+        site.pages("/metrics").forEach((process, page) ->
+            checks.that(process + " serves its metrics", page.body().contains("\nlockstep_ready 1\n"),
+                page.code() + " without lockstep_ready 1"));
+    }
+
+    private void compareNodes()
+    {
+        DemoContext.agreedStateHash(checks, desk, () ->
+        {
+            final Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
+            site.pages("/status").forEach((process, page) -> nodes.put(process, Json.object(page)));
+            // The gateway and the bridge have no state hash.
+            nodes.values().removeIf((status) -> !status.isEmpty() && !status.containsKey("stateHash"));
+            return nodes;
+        });
+    }
+
+    private void trade()
+    {
+        final boolean isOpen = openMarket();
+        try
+        {
+            if (isOpen)
+            {
+                exchangeOrders();
+            }
+        }
+        finally
+        {
+            closeMarket();
+        }
+    }
+
+    /** Idempotent: after an earlier run, the create commands are duplicates. */
+    private boolean openMarket()
+    {
+        boolean isOpen = ok("asset " + COIN, desk.administer("assets",
+            "assetId", Integer.toString(COIN_ASSET), "code", COIN, "scale", "8"));
+        isOpen &= ok("asset " + MONEY, desk.administer("assets",
+            "assetId", Integer.toString(MONEY_ASSET), "code", MONEY, "scale", "8"));
+        isOpen &= ok("instrument " + SYMBOL, desk.administer("instruments",
+            "instrumentId", Integer.toString(INSTRUMENT), "symbol", SYMBOL, "baseAsset", COIN, "quoteAsset", MONEY,
+            "priceScale", "2", "quantityScale", "2", "tickSize", "0.01", "maxPrice", "1000",
+            "lotSize", "0.01", "maxQuantity", "1000", "minNotional", "1", "maxNotional", "1000",
+            "makerFeeBps", "0", "takerFeeBps", "0"));
+        isOpen &= ok("open it", status("TRADING"));
+        for (final long account : new long[]{SELLER, BUYER})
+        {
+            isOpen &= ok("account " + account, desk.administer("accounts", "accountId", Long.toString(account)));
+            desk.createKey(account);
+        }
+        return isOpen;
+    }
+
+    private void exchangeOrders()
+    {
+        ok("deposit", move(true, "in-a-", SELLER, COIN, "1"));
+        ok("deposit", move(true, "in-b-", BUYER, MONEY, "10"));
+        final Reply sell = order(SELLER, "SELL");
+        checks.equal("an order rests", "NEW", sell.json().get("status"));
+        final Reply buy = order(BUYER, "BUY");
+        checks.equal("another takes it", "FILLED", buy.json().get("status"));
+        if (buy.json().get("fills") instanceof List<?> fills && !fills.isEmpty())
+        {
+            site.checkStored(
+                checks, new SmokeTarget.Trade(Json.asObject(fills.get(0)).get("tradeId"), BUYER, SELLER));
+        }
+        ok("the buyer withdraws the base asset", move(false, "out-a-", BUYER, COIN, "1"));
+        ok("the seller withdraws the quote asset", move(false, "out-b-", SELLER, MONEY, "10"));
+    }
+
+    private void closeMarket()
+    {
+        ok("close the market", status("HALT"));
+        for (final long account : desk.accountIds())
+        {
+            desk.revokeKey(account);
+        }
+    }
+
+    private Reply status(final String status)
+    {
+        return desk.administer("instrument-status", "symbol", SYMBOL, "instrumentStatus", status);
+    }
+
+    private Reply move(
+        final boolean isDeposit, final String id, final long account, final String asset, final String amount)
+    {
+        return desk.cashier(isDeposit ? "transfer_in" : "transfer_out",
+            "request_id", "smoke-" + id + run, "user_id", account, "asset", asset, "amount", amount);
+    }
+
+    private Reply order(final long account, final String side)
+    {
+        return site.http().signed(desk.trader(account), "POST", "/api/v3/order", "symbol", SYMBOL, "side", side,
+            "type", "LIMIT", "timeInForce", "GTC", "quantity", "1", "price", "10",
+            "newClientOrderId", "smoke-" + side + '-' + run);
+    }
+
+    private boolean ok(final String what, final Reply reply)
+    {
+        checks.that(what, 200 == reply.code(), reply.toString());
+        return 200 == reply.code();
+    }
+}

@@ -1,0 +1,194 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.ApiKey;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+
+/** The concurrent clients of one seed, each with its own account and thread. */
+final class ClientPool implements AutoCloseable
+{
+    /**
+     * One client per entry stays idle until a fault stalls the cluster, and then sends over this protocol. The other
+     * clients are blocked in earlier requests by then.
+     */
+    private static final List<Protocol> IDLE_CLIENT_PROTOCOLS =
+        List.of(Protocol.HTTP, Protocol.SBE, Protocol.KAFKA, Protocol.HTTP, Protocol.WEBSOCKET, Protocol.SBE);
+    /** The first three of the idle clients withdraw; the rest place orders. */
+    private static final int IDLE_CLIENT_WITHDRAWALS = 3;
+
+    private final ClientHistory history;
+    private final Map<Long, ApiKey> keys = new ConcurrentHashMap<>();
+    private final List<ScenarioPlayer> scenarios = new ArrayList<>();
+    private final List<WebSocketTransport> sockets = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final HttpTransport http;
+    private final SbeTransport sbe;
+    private final KafkaTransport kafka;
+    private volatile int holdCount;
+    private volatile boolean isStopped;
+
+    ClientPool(
+        final Instance instance, final HttpClient webSockets, final Markets markets, final ClientHistory history,
+        final Random random)
+    {
+        this.history = history;
+        final PortLayout ports = instance.settings().ports();
+        final ApiKey admin = ApiKey.read(instance.apiKeyFile("ADMIN"));
+        final ApiKey cashier = ApiKey.read(instance.apiKeyFile("CASHIER"));
+        final Set<Long> binanceAccounts = new HashSet<>();
+        for (int i = 0; i < Markets.CLIENTS; i++)
+        {
+            if (createKey(new GatewayApi(ports.gateway()), admin, markets.accountId(i), 1 == i % 2))
+            {
+                binanceAccounts.add(markets.accountId(i));
+            }
+        }
+        http = new HttpTransport(ports.gateway(), (request) ->
+            request.actions().get(0) instanceof Action.Money ? cashier : keys.get(request.accountId()), history);
+        sbe = new SbeTransport(instance, history);
+        kafka = new KafkaTransport(ports.kafka(), history);
+        for (int i = 0; i < Markets.CLIENTS; i++)
+        {
+            final long accountId = markets.accountId(i);
+            final Random own = new Random(random.nextLong());
+            // Streams cost more than all requests together, so only half the accounts subscribe. That half covers both
+            // client order id rules and every clock skew.
+            sockets.add(new WebSocketTransport(
+                webSockets, ports.gateway(), accountId, keys.get(accountId), history, i % 4 < 2));
+            scenarios.add(new ScenarioPlayer(new AccountClient(accountId, binanceAccounts.contains(accountId),
+                Map.of(
+                    Protocol.HTTP, http, Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe, Protocol.KAFKA, kafka),
+                history, own),
+                markets, i, own));
+        }
+    }
+
+    /**
+     * Returns true if the key has Binance's client order id rule. An older gateway lacks the rule, and the key then
+     * gets the default.
+     */
+    private boolean createKey(final GatewayApi api, final ApiKey admin, final long accountId, final boolean isBinance)
+    {
+        final List<String> query = new ArrayList<>(List.of("accountId", "" + accountId, "permissions", "READ,TRADE"));
+        query.addAll(isBinance ? List.of("clientOrderIdRule", "BINANCE") : List.of());
+        final AtomicReference<GatewayApi.Reply> reply = new AtomicReference<>();
+        // Retry: the gateway's read model may not contain the account yet.
+        Await.until(Transport.TIMEOUT_MS, () ->
+        {
+            reply.set(api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new)));
+            return 200 == reply.get().code() || "400 -1104".equals(reply.get().rejection());
+        });
+        final Map<String, Object> json = reply.get().json();
+        if (200 == reply.get().code())
+        {
+            keys.put(accountId, new ApiKey(json.get("apiKey").toString(), json.get("secret").toString()));
+            return isBinance;
+        }
+        if (!isBinance)
+        {
+            throw new CommandFailure("no API key for account " + accountId + ": " + reply.get());
+        }
+        return createKey(api, admin, accountId, false);
+    }
+
+    void start()
+    {
+        inParallel((i) -> scenarios.get(i).begin());
+        awaitThreads();
+        inParallel(this::play);
+    }
+
+    private void play(final int client)
+    {
+        int holdsSeen = 0;
+        while (!isStopped)
+        {
+            sockets.get(client).connect();
+            if (client >= IDLE_CLIENT_PROTOCOLS.size())
+            {
+                scenarios.get(client).playNext();
+            }
+            else if (holdsSeen < holdCount)
+            {
+                holdsSeen = holdCount;
+                scenarios.get(client).askTooEarlyOnce(
+                    IDLE_CLIENT_PROTOCOLS.get(client), client >= IDLE_CLIENT_WITHDRAWALS);
+            }
+            else
+            {
+                Await.pause();
+            }
+        }
+    }
+
+    void onAnswersHeld()
+    {
+        holdCount++;
+    }
+
+    /** Closes all HTTP connections, and about a third of the WebSocket connections. */
+    void cutConnections(final Random random)
+    {
+        http.cut();
+        sockets.stream().filter((socket) -> 0 == random.nextInt(3)).forEach(WebSocketTransport::cut);
+    }
+
+    /** Lets every client finish its scenario, cancel its orders and drain its stream. */
+    void finish()
+    {
+        isStopped = true;
+        awaitThreads();
+        inParallel((i) -> scenarios.get(i).closeOrders());
+        awaitThreads();
+        inParallel((i) ->
+        {
+            if (!Await.until(Transport.TIMEOUT_MS, sockets.get(i)::connect))
+            {
+                throw new CommandFailure("client " + i + " cannot subscribe to its account's stream");
+            }
+            sockets.get(i).finish(scenarios.get(i).markEnd());
+        });
+        awaitThreads();
+    }
+
+    private void inParallel(final Consumer<Integer> task)
+    {
+        threads.clear();
+        IntStream.range(0, Markets.CLIENTS)
+            .forEach((i) -> threads.add(new Thread(history.guarded(() -> task.accept(i)), "client-" + i)));
+        threads.forEach(Thread::start);
+    }
+
+    private void awaitThreads()
+    {
+        if (!Await.until(Await.TIMEOUT_MS, () -> threads.stream().noneMatch(Thread::isAlive)))
+        {
+            throw new CommandFailure("timed out waiting for the client threads to finish");
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isStopped = true;
+        threads.forEach(Thread::interrupt);
+        sockets.forEach(WebSocketTransport::cut);
+        CloseHelper.closeAll(http, sbe, kafka);
+        history.tally().add(RunCounters.Note.SBE_RESENDS, sbe.resendCount());
+    }
+}

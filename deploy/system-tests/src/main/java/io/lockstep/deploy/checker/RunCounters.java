@@ -1,0 +1,115 @@
+package io.lockstep.deploy.checker;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Counts a run's requests, faults and findings, and reports gaps in their coverage. Thread-safe. */
+final class RunCounters
+{
+    /** Counters for repeated requests, outcomes and stream messages. */
+    enum Note
+    {
+        COPIES, RETRIES, SBE_RESENDS, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
+        REJECTS, DUPLICATES, TURNED_AWAY, UNKNOWN_OUTCOMES, STREAM_MESSAGES
+    }
+
+    private record Route(RequestKind kind, Protocol protocol)
+    {
+        @Override
+        public String toString()
+        {
+            return kind + " over " + protocol;
+        }
+    }
+
+    private final Map<Enum<?>, Long> counts = new HashMap<>();
+    private final Set<Route> succeeded = new HashSet<>();
+
+    synchronized void add(final Enum<?> what, final long count)
+    {
+        counts.merge(what, count, Long::sum);
+    }
+
+    synchronized void add(final RunCounters other)
+    {
+        other.counts.forEach(this::add);
+    }
+
+    /** Counts a request that was actually sent. */
+    synchronized void onAnswer(final Request request, final ActionResult verdict)
+    {
+        add(request.protocol(), 1);
+        add(request.kind(), 1);
+        add(Note.REQUESTS_UNDER_BINANCE_RULE, request.hasBinanceRule() ? 1 : 0);
+        add(Note.DUPLICATES, verdict.isDuplicate() ? 1 : 0);
+        switch (verdict.outcome())
+        {
+            case SUCCESS -> succeeded.add(new Route(request.kind(), request.protocol()));
+            case REJECT -> add(Note.REJECTS, 1);
+            case TURNED_AWAY -> add(Note.TURNED_AWAY, 1);
+            default -> add(Note.UNKNOWN_OUTCOMES, 1);
+        }
+    }
+
+    synchronized long sum(final Enum<?>... keys)
+    {
+        return Arrays.stream(keys).mapToLong((key) -> counts.getOrDefault(key, 0L)).sum();
+    }
+
+    long requests()
+    {
+        return sum(Protocol.values());
+    }
+
+    /** Returns the combinations of request kind and protocol that have not succeeded yet. */
+    synchronized List<String> missingRequests()
+    {
+        return Arrays.stream(RequestKind.values())
+            .flatMap((kind) -> kind.protocols().stream().map((protocol) -> new Route(kind, protocol)))
+            .filter((route) -> !succeeded.contains(route)).map(Route::toString).toList();
+    }
+
+    /** Returns the required requests, faults and outcomes that this run has not covered. */
+    List<String> missing()
+    {
+        // Unknown outcomes are not required: they depend on the timing of a fault.
+        final Set<Note> due = EnumSet.complementOf(EnumSet.of(Note.UNKNOWN_OUTCOMES));
+        return Stream.concat(missingRequests().stream(), Stream.concat(Stream.of(Fault.values()), due.stream())
+            .filter((key) -> 0 == sum(key)).map(RunCounters::name)).toList();
+    }
+
+    String summary()
+    {
+        final Map<Boolean, Long> findings = Arrays.stream(Finding.Rule.values())
+            .collect(Collectors.partitioningBy(Finding.Rule::isAboutStream, Collectors.summingLong(this::sum)));
+        return "requests " + requests() + ", faults " + sum(Fault.values()) + ", unknown outcomes " +
+            sum(Note.UNKNOWN_OUTCOMES) + ", wrong answers " + findings.get(false) + ", missing reports " +
+            sum(Finding.Rule.MISSING_REPORT, Finding.Rule.NOT_FINAL) + ", wrong reports " +
+            sum(Finding.Rule.QUANTITY_CHANGES, Finding.Rule.WRONG_MESSAGE);
+    }
+
+    List<String> details()
+    {
+        return List.of("ways in: " + list(Protocol.values()), "requests: " + list(RequestKind.values()),
+            "clients: " + list(Note.values()), "faults: " + list(Fault.values()),
+            "findings: " + list(Finding.Rule.values()));
+    }
+
+    private String list(final Enum<?>[] keys)
+    {
+        return Arrays.stream(keys).map((key) -> name(key) + " " + sum(key)).collect(Collectors.joining(", "));
+    }
+
+    static String name(final Enum<?> key)
+    {
+        return key.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}
