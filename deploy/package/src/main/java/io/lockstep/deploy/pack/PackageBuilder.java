@@ -50,6 +50,7 @@ public final class PackageBuilder
         }
         folder.addTree(root.resolve("deploy").resolve("package").resolve("src").resolve("dist"), "");
         folder.addTree(root.resolve("deploy").resolve("monitoring"), "monitoring/");
+        ManualWriter.write(root, folder.root());
         final Collection<Library> libraries = folder.jars().entrySet().stream()
             .map((jar) -> poms.describe(jar.getKey(), jar.getValue())).toList();
         Licences.write(libraries, folder.root().resolve("licences"));

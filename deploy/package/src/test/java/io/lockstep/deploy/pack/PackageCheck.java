@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PackageCheck
 {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([^()\\s:#]+)[#)]");
 
     @TempDir
     private Path dir;
@@ -82,6 +85,22 @@ class PackageCheck
             assertEquals(!isOurs, table.stream().anyMatch((line) -> line.startsWith(jar + ": ")), jar);
         }
         assertFalse(files("licences/texts").isEmpty());
+    }
+
+    @Test
+    void shouldHoldTheManualWithWorkingLinks() throws IOException
+    {
+        assertTrue(Files.readString(unpacked.resolve("README.txt")).contains("docs/README.md"));
+        final Set<String> manual = files("docs");
+        assertTrue(manual.containsAll(List.of("docs/README.md", "docs/operating/install.md")), manual.toString());
+        for (final String page : manual.stream().filter((file) -> file.endsWith(".md")).toList())
+        {
+            final Matcher link = RELATIVE_LINK.matcher(Files.readString(unpacked.resolve(page)));
+            while (link.find())
+            {
+                assertTrue(Files.exists(unpacked.resolve(page).resolveSibling(link.group(1))), page + link.group());
+            }
+        }
     }
 
     private Set<String> files(final String folder) throws IOException

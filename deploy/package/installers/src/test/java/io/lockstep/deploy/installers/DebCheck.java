@@ -90,4 +90,14 @@ class DebCheck
         final String script = parts.get("control.tar.gz").text("/postinst");
         assertTrue(script.contains("\n  install -d -o lockstep -g lockstep -m 0750 " + folder + "\n"), script);
     }
+
+    @Test
+    void shouldHoldTheManualThatItsReadmeNames()
+    {
+        final Archive data = parts.get("data.tar.gz");
+        final String index = "/usr/share/lockstep/docs/README.md";
+        assertTrue(data.text("/usr/share/doc/lockstep/README.Debian").contains(index));
+        assertTrue(data.text(index).contains("(operating/install.md)"));
+        data.mode("/usr/share/lockstep/docs/operating/install.md");
+    }
 }
