@@ -86,7 +86,7 @@ final class BackgroundSnapshot implements AutoCloseable
             final List<Long> recordings = make(SnapshotJob.of(configuration, contexts.clusterDir(), mark));
             awaitForcedEvents(mark.eventPosition());
             enter(mark, recordings.get(0), recordings.get(1));
-            NodeLog.LOG.info("snapshot made in the background, at log position {}", mark.logPosition());
+            NodeLog.LOG.info("background snapshot taken at log position {}", mark.logPosition());
         }
         catch (final InterruptedException ex)
         {
@@ -96,7 +96,7 @@ final class BackgroundSnapshot implements AutoCloseable
         {
             if (!isClosed())
             {
-                NodeLog.LOG.warn("no snapshot was made in the background: {}", ex.getMessage());
+                NodeLog.LOG.warn("background snapshot failed: {}", ex.getMessage());
                 status.onSnapshotFailed();
                 // A cluster-wide snapshot would run out of disk space too.
                 if (!(ex instanceof SnapshotFailure))
@@ -115,7 +115,7 @@ final class BackgroundSnapshot implements AutoCloseable
         {
             if (isClosed() || System.nanoTime() - deadlineNs >= 0)
             {
-                throw new IllegalStateException("the log does not go on");
+                throw new IllegalStateException("timed out waiting for the service to apply the next timer tick");
             }
             LockSupport.parkNanos(LOOK_INTERVAL_NS);
         }

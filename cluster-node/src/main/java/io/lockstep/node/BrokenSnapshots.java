@@ -42,7 +42,7 @@ final class BrokenSnapshots
             RecordingLog.Entry newest = recordingLog.getLatestSnapshot(SERVICE_IDS[0]);
             while (null != newest && !isReadable(archive, recordingLog))
             {
-                NodeLog.LOG.error("the snapshot at log position {} is broken", newest.logPosition);
+                NodeLog.LOG.error("the snapshot at log position {} is corrupt; invalidating it", newest.logPosition);
                 recordingLog.invalidateLatestSnapshot();
                 newest = recordingLog.getLatestSnapshot(SERVICE_IDS[0]);
                 if (null == newest)
@@ -57,8 +57,8 @@ final class BrokenSnapshots
     {
         if (beginPosition > 0)
         {
-            throw new IllegalStateException("no snapshot can be read, and the log begins at " + beginPosition +
-                ": start the node with an empty data folder, while the others run");
+            throw new IllegalStateException("no readable snapshot, and the log is purged up to " + beginPosition +
+                ": restart this node with an empty data.dir while the other nodes are running");
         }
     }
 
@@ -92,8 +92,8 @@ final class BrokenSnapshots
                 }
                 if (position[0] < stopPosition)
                 {
-                    throw new IllegalStateException("recording " + recordingId + " of a snapshot was read to " +
-                        position[0] + " of " + stopPosition + " bytes, and no further within " +
+                    throw new IllegalStateException("replay of snapshot recording " + recordingId + " stalled at " +
+                        position[0] + " of " + stopPosition + " bytes for " +
                         TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS) + " s");
                 }
                 return true;

@@ -120,8 +120,8 @@ final class ChainWatch implements AutoCloseable
             }
             if (votes.values().stream().anyMatch((count) -> count > (others.size() + 1) / 2))
             {
-                NodeLog.LOG.error("node {} differs from most others at event {} and stops: its memory, disk or " +
-                    "software has a fault. Keep its data folder for a report, and start it with an empty one",
+                NodeLog.LOG.error("node {} diverges from the majority at eventSeq={}; stopping. Its memory, disk or " +
+                    "software is faulty. Keep its data.dir for analysis, and restart it with an empty one",
                     configuration.nodeId(), eventSeq);
                 isOdd = true;
                 onOdd.run();
@@ -129,7 +129,8 @@ final class ChainWatch implements AutoCloseable
             }
             if (!votes.isEmpty() && !isReported)
             {
-                NodeLog.LOG.error("nodes differ at event {}, and this one is not alone", eventSeq);
+                NodeLog.LOG.error(
+                    "chain hash diverges at eventSeq={}; no majority against this node, continuing", eventSeq);
                 isReported = true;
             }
             if (equal == others.size())

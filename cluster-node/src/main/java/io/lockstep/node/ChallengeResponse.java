@@ -31,7 +31,7 @@ public final class ChallengeResponse implements CredentialsSupplier
         }
         catch (final GeneralSecurityException ex)
         {
-            throw new IllegalStateException("every JVM has " + ALGORITHM, ex);
+            throw new IllegalStateException("the JVM does not support " + ALGORITHM, ex);
         }
     }
 

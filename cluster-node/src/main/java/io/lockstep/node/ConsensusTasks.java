@@ -55,7 +55,7 @@ final class ConsensusTasks
             // Cancellation fails only if the task has completed meanwhile, and then its effect stands.
             if (task.cancel(false))
             {
-                throw new IllegalStateException("the consensus module does not answer", ex);
+                throw new IllegalStateException("timed out waiting for the consensus module to run a task", ex);
             }
         }
         catch (final ExecutionException ex)

@@ -70,7 +70,7 @@ final class DiskPurge implements AutoCloseable
             {
                 if (!isClosed)
                 {
-                    NodeLog.LOG.warn("nothing purged; tried again in a while: {}", ex.getMessage());
+                    NodeLog.LOG.warn("purge failed and will be retried: {}", ex.getMessage());
                 }
             }
             LockSupport.parkNanos(INTERVAL_NS);
@@ -126,7 +126,7 @@ final class DiskPurge implements AutoCloseable
         if (segment[1] > segment[0])
         {
             final long files = archive.purgeSegments(logRecordingId, segment[1]);
-            NodeLog.LOG.info("purged {} files of the log, which begins at {} since", files, segment[1]);
+            NodeLog.LOG.info("purged {} log segments; the log now starts at position {}", files, segment[1]);
         }
     }
 

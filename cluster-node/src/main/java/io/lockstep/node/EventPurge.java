@@ -94,7 +94,7 @@ final class EventPurge
         else if (kept > first)
         {
             final long files = archive.purgeSegments(recording.id, kept);
-            NodeLog.LOG.info("deleted {} files of events, which begin at position {} since", files, kept);
+            NodeLog.LOG.info("purged {} event segments; the recording now starts at position {}", files, kept);
         }
     }
 

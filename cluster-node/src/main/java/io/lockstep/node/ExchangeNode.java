@@ -150,7 +150,7 @@ public final class ExchangeNode implements AutoCloseable
     {
         if (isLeader() && counters.requestSnapshot())
         {
-            NodeLog.LOG.warn("all nodes take a snapshot now, and trading stands still until they have it");
+            NodeLog.LOG.warn("falling back to a cluster-wide snapshot; trading pauses until it completes");
         }
     }
 
@@ -164,7 +164,7 @@ public final class ExchangeNode implements AutoCloseable
     {
         if (!isClosing)
         {
-            NodeLog.LOG.error("an agent has asked for the end of the node");
+            NodeLog.LOG.error("an agent terminated; shutting down the node");
             failed.countDown();
         }
     }
@@ -174,7 +174,7 @@ public final class ExchangeNode implements AutoCloseable
         final NodeStatus.Leader leader = status.leader();
         if (null != leader && configuration.members().get(leader.memberId()) == member)
         {
-            NodeLog.LOG.warn("the leader, node {}, has ended", leader.memberId());
+            NodeLog.LOG.warn("the leader, node {}, has stopped; triggering an election", leader.memberId());
             logEnd.send(leader.logSessionId(), counters.all());
         }
     }
@@ -186,7 +186,7 @@ public final class ExchangeNode implements AutoCloseable
             final String ended = watch.findEnded();
             if (null != ended && !isClosing)
             {
-                NodeLog.LOG.error("agent has ended: {}", ended);
+                NodeLog.LOG.error("agent thread {} terminated; shutting down the node", ended);
                 failed.countDown();
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));

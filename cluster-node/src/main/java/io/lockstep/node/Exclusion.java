@@ -24,7 +24,7 @@ final class Exclusion
         }
         catch (final IOException ex)
         {
-            NodeLog.LOG.error("do not start this node again with the same data folder", ex);
+            NodeLog.LOG.error("cannot write the quarantine marker; do not restart this node with this data.dir", ex);
         }
     }
 
@@ -33,8 +33,8 @@ final class Exclusion
     {
         if (Files.exists(dataDir.resolve(FILE)))
         {
-            throw new ConfigurationException("data.dir: this node's events differed from those of the others. Keep " +
-                dataDir + " for a report, and start the node with an empty folder");
+            throw new ConfigurationException("data.dir: this node's events diverged from the majority. Keep " +
+                dataDir + " for analysis, and restart the node with an empty directory");
         }
     }
 }

@@ -26,7 +26,7 @@ final class Lifelines
         open.removeIf((other) -> !canWrite(other, ALIVE));
         if (MAX_COUNT == open.size())
         {
-            StatusServer.respond(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "text/plain", "too many\n");
+            StatusServer.respond(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "text/plain", "too many peers\n");
             return;
         }
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);

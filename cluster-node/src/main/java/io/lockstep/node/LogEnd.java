@@ -78,7 +78,7 @@ final class LogEnd
         }
         catch (final IOException ex)
         {
-            NodeLog.LOG.warn("the leader's log cannot be ended, so the election waits for its heartbeat", ex);
+            NodeLog.LOG.warn("cannot end the log stream; the election waits for the leader heartbeat timeout", ex);
         }
     }
 

@@ -67,8 +67,8 @@ record MemoryNeed(long heapBytes, long recordBytes)
         if (maxHeapBytes / MEGABYTE < heapMegabytes() * REPORTED_PERCENT / 100)
         {
             warnings.add("heap of " + maxHeapBytes / MEGABYTE + " MB is less than the exchange may grow to need: set " +
-                "-Xmx" + heapMegabytes() + "m on every node, or what docs/operating/sizing.md says for fewer orders " +
-                "and accounts; when it is full, all nodes stop at the same place of the log");
+                "-Xmx" + heapMegabytes() + "m on every node, or size it by docs/operating/sizing.md for fewer orders " +
+                "and accounts; if the heap runs out, all nodes stop at the same log position");
         }
         final long neededMegabytes = heapMegabytes() + recordBytes / MEGABYTE;
         if (machineBytes / MEGABYTE < neededMegabytes)

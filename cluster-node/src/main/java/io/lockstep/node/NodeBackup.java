@@ -38,7 +38,7 @@ public final class NodeBackup
         if (2 != args.length)
         {
             System.err.println("Usage: NodeBackup CONFIG.properties FOLDER\n" +
-                "Copies the data of the running nodes into a new folder. Trading goes on.\n" +
+                "Copies the data of the running nodes into a new folder while trading continues.\n" +
                 "To restore, stop the nodes and give each a copy of the folder as its data.dir.");
             System.exit(2);
         }
@@ -54,7 +54,7 @@ public final class NodeBackup
         }
         catch (final IOException | RuntimeException ex)
         {
-            NodeLog.LOG.error("no backup was made", ex);
+            NodeLog.LOG.error("backup failed", ex);
             System.exit(1);
         }
     }
@@ -79,7 +79,7 @@ public final class NodeBackup
         final NodeConfiguration backup = asMember(node, folder);
         final NodeContexts contexts = new NodeContexts(
             backup, Principals.read(node.principalsFile()), new AgentWatch(),
-            (ex) -> NodeLog.LOG.warn("while the backup is made: {}", ex.getMessage()), () ->
+            (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage()), () ->
             {
             });
         final MediaDriver mediaDriver = MediaDriver.launch(contexts.mediaDriver());

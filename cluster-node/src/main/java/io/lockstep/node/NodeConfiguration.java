@@ -53,51 +53,51 @@ public record NodeConfiguration(
     private static final int HTTP_OFFSET = 6;
 
     private static final Setting<Long> NODE_ID =
-        KEYS.addRequired("node.id", Rule.number(0, 99, ""), "place of this node in cluster.members, from 0");
+        KEYS.addRequired("node.id", Rule.number(0, 99, ""), "index of this node in cluster.members, from 0");
     private static final Setting<List<Endpoint>> MEMBERS = KEYS.addRequired("cluster.members", Rule.endpoints(),
-        "base port of each node; it uses the " + HTTP_OFFSET + " ports after that too");
+        "host and base port of each node; a node also uses the next " + HTTP_OFFSET + " ports");
     private static final Setting<Path> DATA_DIR =
-        KEYS.addRequired("data.dir", Rule.path(), "log, snapshots and recorded events of this node alone");
+        KEYS.addRequired("data.dir", Rule.path(), "directory for this node's Raft log, snapshots and recorded events");
     private static final Setting<Path> PRINCIPALS_FILE = KEYS.addRequired(
-        "principals.file", Rule.path(), "who may connect, with their secrets; readable by its owner only");
+        "principals.file", Rule.path(), "principals that may connect, and their secrets; owner-readable only");
     private static final Setting<Path> AERON_DIR = KEYS.addOptional("aeron.dir", Rule.path(),
-        "named after the base port", "files of this node's media driver, in shared memory");
+        "named after the base port", "directory of this node's media driver, in shared memory");
     private static final Setting<Profile> PROFILE = KEYS.add("profile", Rule.choice(Profile.class), "durable",
-        "with durable, what is acknowledged survives a loss of power");
+        "durable fsyncs the log before acknowledging, so commands survive a power loss; fast does not fsync");
     private static final Setting<IdleMode> IDLE = KEYS.add("idle", Rule.choice(IdleMode.class), "backoff",
-        "what threads do without work: backoff sleeps until another has some for them; park sleeps 1 ms; " +
-        "yield and spin want a core each");
+        "idle strategy: backoff sleeps until there is work; park polls every millisecond; " +
+        "yield and spin need a core per thread");
     private static final Setting<Long> GROUP_COMMIT = KEYS.add("group.commit.ms", Rule.number(0, 50, "ms"), "0",
         "with idle=backoff, the leader replicates and fsyncs overlapping commands once per interval, which saves " +
         "processor time and adds latency; a lone command never waits");
     private static final Setting<Long> DATAGRAM_BYTES = KEYS.add(
         "datagram.bytes", Rule.of("a multiple of 32 from 1408 to 65504", NodeConfiguration::datagramBytes), "1408",
-        "greatest datagram: 1408 fits Ethernet; 8192 fits jumbo frames and nodes that share a machine, and raises " +
-        "the highest rate");
-    private static final Setting<String> HTTP_HOST =
-        KEYS.addOptional("http.host", Rule.host(), "127.0.0.1", "address of /livez, /readyz and /status");
+        "Aeron's MTU: 1408 fits Ethernet; 8192 fits jumbo frames and nodes that share a machine, and raises " +
+        "throughput");
+    private static final Setting<String> HTTP_HOST = KEYS.addOptional(
+        "http.host", Rule.host(), "127.0.0.1", "bind address of /livez, /readyz, /status and /metrics");
     private static final Setting<Long> HTTP_PORT = KEYS.addOptional("http.port", Rule.number(0, MAX_PORT, ""),
-        "base port + " + HTTP_OFFSET, "port of the same, 0 for any");
+        "base port + " + HTTP_OFFSET, "port of /livez, /readyz, /status and /metrics; 0 for an ephemeral port");
     private static final Setting<Long> SNAPSHOT_INTERVAL = KEYS.add(
         "snapshot.interval.minutes", Rule.number(0, 7 * 24 * 60, "minutes"), "60",
-        "age of the last snapshot at which the next one is taken, 0 for never; a restart begins from it");
+        "time between snapshots, 0 for none; a restart replays the log from the latest snapshot");
     private static final Setting<SnapshotMode> SNAPSHOT_MODE = KEYS.add(
         "snapshot.mode", Rule.choice(SnapshotMode.class), "background",
-        "with pause, trading stands still until the nodes have taken a snapshot; with background, a second process " +
-        "makes it while trading goes on, and needs as much memory as the node");
+        "pause stops trading while all nodes take a snapshot; background takes it in a child process, " +
+        "which needs as much memory as the node, while trading continues");
     private static final Setting<Long> EVENTS_KEPT = KEYS.add(
         "events.keep.days", Rule.number(0, 36_500, "days"), "0",
-        "age at which recorded events that the bridge has stored are deleted, 0 for never");
+        "retention of recorded events, 0 for unlimited; events are deleted only after the bridge has stored them");
     private static final Setting<Long> EVENTS_KEPT_MINUTES = KEYS.add(
         "events.keep.minutes", Rule.number(0, 7 * 24 * 60, "minutes"), "0",
-        "added to events.keep.days, for a disk that holds the events of less than a day");
+        "added to events.keep.days, for a retention of less than a day");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
-        "0", "other nodes that must run before this one joins; it also waits until one of them leads, if they can " +
-        "have a leader without it");
+        "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
+        "have elected a leader");
     private static final Setting<Long> LEADER_TIMEOUT = KEYS.add(
         "leader.timeout.ms", Rule.number(300, 600_000, "milliseconds"), "1000",
-        "how long the leader may be silent before the others elect another, the same on all nodes; less than a disk " +
-        "or processor stalls for causes elections without need. An ended process is noticed at once");
+        "leader heartbeat timeout, after which an election starts; set the same on all nodes. A disk or processor " +
+        "stall longer than this causes a needless election. A process that exits is detected at once");
 
     /**
      * Settings that concern the other nodes.
@@ -212,7 +212,7 @@ public record NodeConfiguration(
         final int nodeId = values.getInt(NODE_ID);
         if (nodeId >= members.size())
         {
-            throw values.refusal(NODE_ID, "must be a place in " + MEMBERS.name() + ", from 0 to " +
+            throw values.refusal(NODE_ID, "must be an index into " + MEMBERS.name() + ", from 0 to " +
                 (members.size() - 1) + ", not " + nodeId);
         }
         final int basePort = members.get(nodeId).basePort();
@@ -254,7 +254,7 @@ public record NodeConfiguration(
         if (count > 0 && !isFound)
         {
             throw values.refusal(REQUIRED_PEERS, "needs " + HTTP_PORT.name() + " to be the base port + " +
-                HTTP_OFFSET + ", where the other nodes look for this one");
+                HTTP_OFFSET + ", where the other nodes expect it");
         }
         return count;
     }

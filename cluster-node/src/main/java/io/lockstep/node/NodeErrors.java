@@ -27,12 +27,12 @@ final class NodeErrors implements ErrorHandler
     {
         if (isClosing.getAsBoolean())
         {
-            NodeLog.LOG.debug("error in an agent of a node that is closing", error);
+            NodeLog.LOG.debug("agent error during shutdown", error);
         }
         else if (error instanceof SnapshotFailure)
         {
             status.onSnapshotFailed();
-            NodeLog.LOG.error("this node has not taken a snapshot, and goes on without: {}", error.getMessage());
+            NodeLog.LOG.error("snapshot failed; the node continues without it: {}", error.getMessage());
         }
         else if (error instanceof AeronException event && AeronException.Category.WARN == event.category() ||
             isCatchUpBegunAgain(error))

@@ -28,39 +28,39 @@ final class NodeMetrics
     static final MetricList LIST = new MetricList();
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
-    private static final Metric ORDERS = LIST.counter("lockstep_orders_total", "Orders that were accepted.");
+    private static final Metric ORDERS = LIST.counter("lockstep_orders_total", "Accepted orders.");
     private static final Metric CANCELLED = LIST.counter(
-        "lockstep_orders_cancelled_total", "Orders that were cancelled, were replaced or expired.");
+        "lockstep_orders_cancelled_total", "Cancelled, replaced and expired orders.");
     private static final Metric TRADES = LIST.counter("lockstep_trades_total", "Trades.");
     private static final Metric BALANCE_CHANGES =
         LIST.counter("lockstep_balance_changes_total", "Deposits, withdrawals and transfers.");
     private static final Metric REFUSALS = LIST.counter(
-        "lockstep_refusals_total", "Commands that were refused, by the code of the refusal.", "code");
+        "lockstep_refusals_total", "Rejected commands, by reject code.", "code");
     private static final Metric SIZE = LIST.gauge(
-        "lockstep_size", "How many open orders, accounts, balances, transfers, withdrawals or sessions there are.",
+        "lockstep_size", "Number of open orders, accounts, balances, transfers, withdrawals or sessions.",
         "of");
     private static final Metric SIZE_LIMIT =
-        LIST.gauge("lockstep_size_limit", "How many there may be. Beyond it commands are refused.", "of");
+        LIST.gauge("lockstep_size_limit", "Limit of lockstep_size. Commands that exceed it are rejected.", "of");
     private static final Metric EVENT_SEQ = LIST.gauge("lockstep_event_seq", "Sequence number of the last event.");
     private static final Metric LOG_POSITION =
-        LIST.gauge("lockstep_log_position_bytes", "Bytes of the log that the service has applied.");
+        LIST.gauge("lockstep_log_position_bytes", "Position in the Raft log that the service has applied.");
     private static final Metric COMPARED_SEQ = LIST.gauge(
-        "lockstep_compared_event_seq", "Last event of the minute that ended last, at which nodes are compared.");
+        "lockstep_compared_event_seq", "Last event of the previous minute, at which nodes are compared.");
     private static final Metric COMPARED_HASH = LIST.gauge(
-        "lockstep_compared_hash", "Lowest 52 bits of that event's hash. Nodes at the same event have the same.");
+        "lockstep_compared_hash", "Low 52 bits of the chain hash at lockstep_compared_event_seq; equal on all nodes.");
     private static final Metric DIFFERENCES = LIST.counter("lockstep_differences_total",
-        "Times that another node was seen with a different event at the same place. More than 0 is a fault.");
+        "Chain hash mismatches with other nodes. Any value above 0 means that replicas have diverged.");
     private static final Metric SNAPSHOT_AGE = LIST.gauge(
-        "lockstep_snapshot_age_seconds", "Age of the snapshot that a restart would begin from.");
+        "lockstep_snapshot_age_seconds", "Age of the latest snapshot, from which a restart would recover.");
     private static final Metric SNAPSHOT_INTERVAL =
-        LIST.gauge("lockstep_snapshot_interval_seconds", "Setting snapshot.interval.minutes; 0 is never.");
+        LIST.gauge("lockstep_snapshot_interval_seconds", "Value of snapshot.interval.minutes; 0 if disabled.");
     private static final Metric SNAPSHOT_FAILURES = LIST.counter("lockstep_snapshot_failures_total",
-        "Snapshots that could not be written. The node goes on, and tries again with the next.");
+        "Failed snapshots. The node continues, and retries after the snapshot interval.");
     private static final Metric CLOCK_OFFSET = LIST.gauge(
         "lockstep_clock_offset_seconds",
-        "This machine's clock less cluster time, which follows the leader's clock. Up to 0.2 s is the way there.");
+        "System clock minus cluster time, which follows the leader's clock. Up to 0.2 s is normal lag.");
     private static final Metric DROPPED_REPLIES = LIST.counter(
-        "lockstep_dropped_replies_total", "Replies that were dropped because a client did not take them.");
+        "lockstep_dropped_replies_total", "Replies dropped because the client was too slow or disconnecting.");
     private static final Metric ERRORS = LIST.counter("lockstep_errors_total", "Errors on all threads of the node.");
 
     private static final long HASH_BITS = (1L << 52) - 1;

@@ -71,7 +71,7 @@ final class NodeProcess
         }
         catch (final RuntimeException ex)
         {
-            NodeLog.LOG.error("node cannot run", ex);
+            NodeLog.LOG.error("node failed to start", ex);
             return FAILED;
         }
     }

@@ -65,7 +65,7 @@ final class NodeRebuild implements ClusterBackupEventsListener
             configuration.members().stream().anyMatch((member) ->
                 member != configuration.self() && hasSnapshot(member)))
         {
-            NodeLog.LOG.info("node {} has no data and copies that of another one", configuration.nodeId());
+            NodeLog.LOG.info("node {} has no data; copying it from another node", configuration.nodeId());
             copy(configuration, contexts);
         }
     }
@@ -160,7 +160,7 @@ final class NodeRebuild implements ClusterBackupEventsListener
     @Override
     public void onPossibleFailure(final Exception ex)
     {
-        NodeLog.LOG.warn("copying of another node's data begins again: {}", ex.getMessage());
+        NodeLog.LOG.warn("retrying the copy from another node: {}", ex.getMessage());
     }
 
     @Override

@@ -83,7 +83,7 @@ final class PeerWatch implements AutoCloseable
             catch (final IOException ex)
             {
                 // The peer may be exiting, be paused, or run an older release without this page.
-                NodeLog.LOG.debug("no lifeline from {}", member.httpEndpoint(), ex);
+                NodeLog.LOG.debug("cannot open a liveness connection to {}", member.httpEndpoint(), ex);
                 pauseNs = wasAlive ? DISTURBED_NS : AGAIN_NS;
             }
             LockSupport.parkNanos(pauseNs);
@@ -107,7 +107,7 @@ final class PeerWatch implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            NodeLog.LOG.debug("a lifeline has ended", ex);
+            NodeLog.LOG.debug("liveness connection closed", ex);
             return -1;
         }
     }

@@ -142,7 +142,7 @@ public final class Principals
         if (principal.highestAccountId() > ExchangeLimits.MAX_ID)
         {
             throw accounts.refusal(
-                "no account id is above " + ExchangeLimits.MAX_ID + ": " + principal.highestAccountId());
+                "account ids must be at most " + ExchangeLimits.MAX_ID + ", not " + principal.highestAccountId());
         }
         byId.put(id, new Entry(principal, secretBytes));
     }

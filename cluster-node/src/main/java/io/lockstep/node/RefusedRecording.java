@@ -51,7 +51,7 @@ final class RefusedRecording
                 if (isRefused && monotonicNs.getAsLong() - refusedAtNs > PATIENCE_NS)
                 {
                     isRefused = false;
-                    throw new SnapshotFailure("the archive has refused to record it");
+                    throw new SnapshotFailure("the archive rejected the snapshot's recording");
                 }
                 idleStrategy.idle();
             }

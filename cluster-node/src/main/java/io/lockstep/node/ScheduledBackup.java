@@ -24,14 +24,14 @@ public final class ScheduledBackup
     static final MetricList LIST = new MetricList();
 
     private static final Metric TIME = LIST.gauge(
-        "lockstep_backup_time_seconds", "When the last whole backup was begun, in seconds since the epoch.");
+        "lockstep_backup_time_seconds", "Start time of the last successful backup, in seconds since the epoch.");
     private static final Metric DURATION =
-        LIST.gauge("lockstep_backup_duration_seconds", "How long it took.");
-    private static final Metric SIZE = LIST.gauge("lockstep_backup_bytes", "Size of its files.");
+        LIST.gauge("lockstep_backup_duration_seconds", "Duration of the last successful backup.");
+    private static final Metric SIZE = LIST.gauge("lockstep_backup_bytes", "Size of the last successful backup.");
 
     private static final String USAGE = """
         Usage: ScheduledBackup [--keep N] [--metrics-file FILE] CONFIG.properties FOLDER
-        Copies the data of the running nodes into a new folder in FOLDER, named after the time. Trading goes on.
+        Copies the data of the running nodes into a new folder in FOLDER, named after the time. Trading continues.
           --keep N              delete the oldest when there are more than N; 7 by default, at least 1
           --metrics-file FILE   write age and size as metrics, in the text format of Prometheus""";
     private static final String NAME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ";
@@ -76,7 +76,7 @@ public final class ScheduledBackup
         }
         catch (final IOException | RuntimeException ex)
         {
-            NodeLog.LOG.error("no backup was made", ex);
+            NodeLog.LOG.error("backup failed", ex);
             System.exit(1);
         }
     }

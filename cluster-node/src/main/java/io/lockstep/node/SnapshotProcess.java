@@ -135,7 +135,7 @@ final class SnapshotProcess
         }
         catch (final IOException ex)
         {
-            System.out.println("the kernel may end the node before this process: " + ex);
+            System.out.println("cannot set oom_score_adj; the OOM killer may choose the node instead: " + ex);
         }
     }
 
@@ -228,7 +228,7 @@ final class SnapshotProcess
             archive.checkForErrorResponse();
             if (System.nanoTime() - deadlineNs >= 0)
             {
-                throw new IllegalStateException("waited in vain: " + what);
+                throw new IllegalStateException("timed out waiting until " + what);
             }
             idleStrategy.idle();
         }

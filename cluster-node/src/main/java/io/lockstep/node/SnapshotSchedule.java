@@ -80,7 +80,7 @@ final class SnapshotSchedule implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            NodeLog.LOG.warn("snapshot schedule cannot look at the last snapshot", ex);
+            NodeLog.LOG.warn("snapshot scheduler cannot read the latest snapshot", ex);
         }
         return true;
     }

@@ -26,7 +26,7 @@ final class SnapshotWish
         }
         catch (final IOException ex)
         {
-            NodeLog.LOG.warn("{} cannot be deleted, so it is no wish for a snapshot: {}", file, ex.toString());
+            NodeLog.LOG.warn("ignoring the snapshot trigger {}, which cannot be deleted: {}", file, ex.toString());
             return false;
         }
     }

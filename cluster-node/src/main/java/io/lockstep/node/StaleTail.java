@@ -70,7 +70,7 @@ final class StaleTail
             final long length = cut(contexts.clusterDir(), archive, others);
             if (length > 0)
             {
-                NodeLog.LOG.info("cut {} bytes off the log, which were never acknowledged", length);
+                NodeLog.LOG.info("truncated {} uncommitted bytes from the log", length);
             }
             return length;
         }

@@ -72,7 +72,8 @@ final class StartGate
                 }
                 if (System.nanoTime() - beginNs >= patienceNs && isMajority(others) && hasLog(configuration))
                 {
-                    NodeLog.LOG.warn("node {} goes on with the others that run", configuration.nodeId());
+                    NodeLog.LOG.warn(
+                        "node {} timed out waiting for its peers; joining those that are running", configuration.nodeId());
                     return true;
                 }
                 LockSupport.parkNanos(LOOK_INTERVAL_NS);

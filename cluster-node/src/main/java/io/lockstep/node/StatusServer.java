@@ -123,7 +123,7 @@ final class StatusServer implements AutoCloseable
         final String query = exchange.getRequestURI().getQuery();
         if (null == query || !query.matches("after=\\d{1,18}"))
         {
-            respond(exchange, BAD_REQUEST, "text/plain", "after: must be the number of an event\n");
+            respond(exchange, BAD_REQUEST, "text/plain", "after: must be an event sequence number\n");
             return;
         }
         final long after = Long.parseLong(query.substring(query.indexOf('=') + 1));

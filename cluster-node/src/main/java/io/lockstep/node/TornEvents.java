@@ -47,7 +47,8 @@ final class TornEvents
                 final long end = endOfWhole(recording, stopPosition);
                 if (end < stopPosition)
                 {
-                    NodeLog.LOG.info("{} bytes of recorded events are made again", stopPosition - end);
+                    NodeLog.LOG.info(
+                        "truncating {} bytes of torn events; log replay regenerates them", stopPosition - end);
                     putHeader(recording, end);
                     archive.truncateRecording(recordingId, end);
                 }

@@ -108,7 +108,7 @@ final class TornRecordings
             if (end <= frames.capacity() && isTorn(frames, frame, (int)end) &&
                 isEmpty(frames, (int)end, frames.capacity()))
             {
-                NodeLog.LOG.info("recording {} ends with a part of an entry, now cut off", recording.recordingId());
+                NodeLog.LOG.info("erasing a torn frame at the end of recording {}", recording.recordingId());
                 frames.setMemory(frame, (int)end - frame, (byte)0);
             }
         }

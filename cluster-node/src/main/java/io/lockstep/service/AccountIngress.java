@@ -98,7 +98,7 @@ final class AccountIngress
                 break;
 
             default:
-                throw new IllegalStateException("a command that is known is dispatched: " + command.templateId());
+                throw new IllegalStateException("no handler for template id " + command.templateId());
         }
     }
 

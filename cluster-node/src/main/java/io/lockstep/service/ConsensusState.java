@@ -78,7 +78,7 @@ final class ConsensusState
                 break;
 
             case SessionMessageHeaderDecoder.TEMPLATE_ID:
-                throw new IllegalStateException("the snapshot has a message of the service, which sends none");
+                throw new IllegalStateException("unexpected pending service message in the consensus snapshot");
 
             default:
                 break;

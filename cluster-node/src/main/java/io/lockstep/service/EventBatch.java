@@ -89,7 +89,7 @@ final class EventBatch
     {
         final int frameLength = frameLength(eventLength);
         final long position = claimedPosition;
-        Invariants.require(position + frameLength == endPosition, "the stream is where its events put it");
+        Invariants.require(position + frameLength == endPosition, "the stream position matches the events");
         claimedPosition = endPosition;
         final long frame = address + position - startPosition;
         // Zero the frame's alignment padding, as in Aeron's log buffer.
@@ -129,7 +129,7 @@ final class EventBatch
         final long position = 0 == length ? committedPosition : target.offerBlock(frames, 0, length);
         if (position >= 0)
         {
-            Invariants.require(position == committedPosition, "the stream is where its events put it");
+            Invariants.require(position == committedPosition, "the stream position matches the events");
             // Keep the limit, so that an event cannot cross into the next term unchecked.
             startPosition = position;
             claimedPosition = position;

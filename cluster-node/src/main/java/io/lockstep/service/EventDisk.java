@@ -123,7 +123,7 @@ public final class EventDisk implements AutoCloseable
         {
             return true;
         }
-        Invariants.require(thread.isAlive(), "events are forced to the disk");
+        Invariants.require(thread.isAlive(), "the event fsync thread is running");
         LockSupport.unpark(thread);
         return false;
     }

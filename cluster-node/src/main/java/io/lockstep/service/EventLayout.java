@@ -52,7 +52,7 @@ final class EventLayout
     {
         for (int i = 0; i < others.length; i++)
         {
-            Invariants.require(others[i] == first + (i + 1) * distance, "fields are where they are written as words");
+            Invariants.require(others[i] == first + (i + 1) * distance, "fields packed into one word are adjacent");
         }
     }
 

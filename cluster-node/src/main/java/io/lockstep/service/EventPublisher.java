@@ -60,7 +60,7 @@ final class EventPublisher
 
     static
     {
-        Invariants.require(ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN, "words are written as they are");
+        Invariants.require(ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN, "the platform is little-endian");
     }
 
     EventPublisher(final CommandContext command, final NodeStatus status)
@@ -93,7 +93,7 @@ final class EventPublisher
         this.channel = channel;
         this.recorded = recorded;
         recordedPosition = recorded.position();
-        Invariants.require(eventPosition <= recordedPosition, "the recording reaches the state");
+        Invariants.require(eventPosition <= recordedPosition, "the event recording reaches the snapshot");
         if (eventPosition == recordedPosition)
         {
             requireRecordedHash();
@@ -255,6 +255,6 @@ final class EventPublisher
     private void requireRecordedHash()
     {
         Invariants.require(
-            !recorded.hasEvent() || chainHash == recorded.chainHash(), "events come out as they were recorded");
+            !recorded.hasEvent() || chainHash == recorded.chainHash(), "replayed events match the recording");
     }
 }

@@ -264,7 +264,7 @@ final class EventRecording implements RecordedChannel
     {
         if (!publication.isConnected())
         {
-            throw new AgentTerminationException("event stream is not recorded any more");
+            throw new AgentTerminationException("event stream is no longer recorded");
         }
     }
 

@@ -107,7 +107,7 @@ public final class LogReplica
             final int fragments = image.controlledPoll(records, FRAGMENT_LIMIT);
             if (0 == fragments && (image.isClosed() || image.isEndOfStream()))
             {
-                throw new IllegalStateException("the older snapshot ends before its sessions do");
+                throw new IllegalStateException("the previous snapshot is truncated before Aeron's end marker");
             }
             idleStrategy.idle(fragments);
         }
@@ -143,7 +143,7 @@ public final class LogReplica
         final LogMark reached = service.mark();
         if (!mark.equals(reached))
         {
-            throw new IllegalStateException("the replay came to " + reached + ", and the node to " + mark);
+            throw new IllegalStateException("replay diverged: it reached " + reached + ", but the node " + mark);
         }
     }
 

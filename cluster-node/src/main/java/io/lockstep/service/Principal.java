@@ -62,7 +62,7 @@ public final class Principal
         if (!id.matches("[!-~&&[^:;]]{1,64}"))
         {
             throw new IllegalArgumentException(
-                "principal id must be 1 to 64 printable ASCII characters without blank, ':' or ';': " + id);
+                "principal id must be 1 to 64 printable ASCII characters without space, ':' or ';': " + id);
         }
         int bits = 0;
         for (final String role : roles.split(",", -1))
@@ -87,7 +87,7 @@ public final class Principal
             !(principal.has(Role.TRADER) && principal.hasAtMost(MAX_ACCOUNTS_TO_CANCEL)))
         {
             throw new IllegalArgumentException(
-                "CANCEL_ON_DISCONNECT goes with TRADER and at most " + MAX_ACCOUNTS_TO_CANCEL + " accounts");
+                "CANCEL_ON_DISCONNECT requires TRADER and at most " + MAX_ACCOUNTS_TO_CANCEL + " accounts");
         }
         return principal;
     }

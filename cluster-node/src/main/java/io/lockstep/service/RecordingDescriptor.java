@@ -35,7 +35,7 @@ record RecordingDescriptor(long recordingId, long startPosition, long stopPositi
             {
                 Invariants.require(
                     EventStream.INITIAL_TERM_ID == initialTermId && EventStream.TERM_LENGTH == termBufferLength &&
-                    EventStream.MTU_LENGTH == mtuLength, "recording is of this stream's geometry");
+                    EventStream.MTU_LENGTH == mtuLength, "recording has the event stream's parameters");
                 all.add(new RecordingDescriptor(recordingId, startPosition, stopPosition));
             });
 
@@ -61,7 +61,7 @@ record RecordingDescriptor(long recordingId, long startPosition, long stopPositi
             stopPosition = archive.getStopPosition(recording.recordingId);
             while (AeronArchive.NULL_POSITION == stopPosition)
             {
-                Invariants.require(System.nanoTime() - deadlineNs < 0, "recording of before stops");
+                Invariants.require(System.nanoTime() - deadlineNs < 0, "the previous recording stops in time");
                 idleStrategy.idle();
                 stopPosition = archive.getStopPosition(recording.recordingId);
             }

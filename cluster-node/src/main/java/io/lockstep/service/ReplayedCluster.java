@@ -144,19 +144,19 @@ final class ReplayedCluster implements Cluster
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length)
     {
-        throw new UnsupportedOperationException("the service sends nothing into the log");
+        throw new UnsupportedOperationException("the service must not append to the log");
     }
 
     @Override
     public long offer(final DirectBufferVector[] vectors)
     {
-        throw new UnsupportedOperationException("the service sends nothing into the log");
+        throw new UnsupportedOperationException("the service must not append to the log");
     }
 
     @Override
     public long tryClaim(final int length, final BufferClaim bufferClaim)
     {
-        throw new UnsupportedOperationException("the service sends nothing into the log");
+        throw new UnsupportedOperationException("the service must not append to the log");
     }
 
     @Override

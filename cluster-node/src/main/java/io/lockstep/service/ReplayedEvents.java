@@ -18,7 +18,7 @@ record ReplayedEvents(LogMark mark) implements RecordedChannel
     @Override
     public long claim(final long endPosition, final int length)
     {
-        throw new InvariantViolation("the replay has an event after " + mark.eventSeq() + ", where it should end");
+        throw new InvariantViolation("replay produced an event after the mark at eventSeq=" + mark.eventSeq());
     }
 
     @Override

@@ -115,7 +115,7 @@ final class SnapshotLoader implements FragmentHandler
         Invariants.require(!hasEnded, "snapshot has nothing after its end");
         final int templateId = messageHeader.templateId();
         Invariants.require(
-            hasBegun != (SnapshotBeginDecoder.TEMPLATE_ID == templateId), "snapshot begins once, with its beginning");
+            hasBegun != (SnapshotBeginDecoder.TEMPLATE_ID == templateId), "snapshot has one begin record, first");
         onRecord(templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
@@ -208,7 +208,7 @@ final class SnapshotLoader implements FragmentHandler
             EventStream.TERM_LENGTH == snapshotBegin.streamTermLength() &&
             EventStream.MTU_LENGTH == snapshotBegin.streamMtuLength() &&
             EventStream.INITIAL_TERM_ID == snapshotBegin.streamInitialTermId(),
-            "snapshot is of a stream of this geometry");
+            "snapshot has the event stream's term length, MTU and initial term id");
         restore.counters(
             snapshotBegin.chainId(),
             snapshotBegin.lastTimeNs(),
@@ -226,8 +226,8 @@ final class SnapshotLoader implements FragmentHandler
     {
         featureLevelRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
         final int featureLevel = featureLevelRecord.featureLevel();
-        Invariants.require(~featureLevel == featureLevelRecord.inverse(), "the feature level is as it was saved");
-        Invariants.require(FeatureLevel.isKnown(featureLevel), "this release has the feature level");
+        Invariants.require(~featureLevel == featureLevelRecord.inverse(), "the feature level record is intact");
+        Invariants.require(FeatureLevel.isKnown(featureLevel), "this release supports the feature level");
         restore.featureLevel(featureLevel);
     }
 
@@ -440,7 +440,7 @@ final class SnapshotLoader implements FragmentHandler
         {
             verdictLogRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
             log.restoreEvicted(verdictLogRecord.evictedRequestTimeNs(), verdictLogRecord.evictedClusterTimeNs());
-            Invariants.require(log.checksum() == verdictLogRecord.checksum(), "verdicts are as they were saved");
+            Invariants.require(log.checksum() == verdictLogRecord.checksum(), "verdicts match their checksum");
             restoredLogCount++;
             return;
         }

@@ -36,7 +36,7 @@ interface SnapshotSink
                 if (free < RESERVED_BYTES)
                 {
                     throw new SnapshotFailure(
-                        "the disk has only " + (free >> 20) + " MB left, and the log needs them: " + folder);
+                        "the disk has only " + (free >> 20) + " MB left, reserved for the log: " + folder);
                 }
                 lookAfter[0] = LOOK_BYTES;
             }
@@ -56,7 +56,7 @@ interface SnapshotSink
                 if (Publication.BACK_PRESSURED != position && Publication.ADMIN_ACTION != position)
                 {
                     throw new SnapshotFailure(
-                        "the snapshot is not recorded any more: " + Publication.errorString(position));
+                        "the snapshot is no longer recorded: " + Publication.errorString(position));
                 }
                 idleStrategy.idle();
                 position = publication.tryClaim(length, claim);

@@ -101,7 +101,7 @@ class NodeProcessTest
             Exclusion.begin(Files.createDirectories(Path.of(properties.getProperty("data.dir"))));
             launch(write(properties).toString());
             assertEquals(2, exitCode());
-            assertTrue(output().contains("events differed from those of the others"), output());
+            assertTrue(output().contains("events diverged from the majority"), output());
         }
     }
 

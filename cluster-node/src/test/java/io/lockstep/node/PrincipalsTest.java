@@ -89,7 +89,7 @@ class PrincipalsTest
         final String trader = "principal.t.roles=TRADER\nprincipal.t.secret=" + SECRET + "\nprincipal.t.accounts=";
         assertTrue(read(NODE + trader + "1-9007199254740991").get("t").principal().tradesFor(9_007_199_254_740_991L));
         assertEquals(
-            "principal.t.accounts: no account id is above 9007199254740991: 9007199254740992 (" +
+            "principal.t.accounts: account ids must be at most 9007199254740991, not 9007199254740992 (" +
                 dir.resolve("principals") + ", line 5)",
             assertThrows(
                 ConfigurationException.class, () -> read(NODE + trader + "9007199254740992,7")).getMessage());
