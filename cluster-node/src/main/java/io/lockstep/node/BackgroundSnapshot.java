@@ -4,10 +4,10 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.lockstep.service.EventDisk;
-import io.lockstep.service.LogMark;
+import io.lockstep.service.EventFsyncWorker;
+import io.lockstep.service.LogCheckpoint;
 import io.lockstep.service.NodeStatus;
-import io.lockstep.service.SnapshotFailure;
+import io.lockstep.service.SnapshotFailedException;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,12 +35,12 @@ final class BackgroundSnapshot implements AutoCloseable
      */
     private static final String AT_LOW_PRIORITY =
         "exec $(command -v setsid) nice -n " + SnapshotProcess.NICENESS + " \"$@\"";
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final NodeConfiguration configuration;
     private final NodeContexts contexts;
     private final NodeStatus status;
-    private final EventDisk eventDisk;
+    private final EventFsyncWorker eventDisk;
     private final ConsensusModule.Context consensusModule;
     private final Runnable onFailure;
     private Thread thread;
@@ -52,7 +52,7 @@ final class BackgroundSnapshot implements AutoCloseable
         final NodeConfiguration configuration,
         final NodeContexts contexts,
         final NodeStatus status,
-        final EventDisk eventDisk,
+        final EventFsyncWorker eventDisk,
         final ConsensusModule.Context consensusModule,
         final Runnable onFailure)
     {
@@ -81,10 +81,10 @@ final class BackgroundSnapshot implements AutoCloseable
     {
         try
         {
-            FreeMemory.requireRoomForACopy();
-            final LogMark mark = awaitMark();
+            FreeMemoryCheck.requireRoomForACopy();
+            final LogCheckpoint mark = awaitMark();
             final List<Long> recordings = make(SnapshotJob.of(configuration, contexts.clusterDir(), mark));
-            awaitForcedEvents(mark.eventPosition());
+            awaitSyncedEvents(mark.eventPosition());
             enter(mark, recordings.get(0), recordings.get(1));
             NodeLog.LOG.info("background snapshot taken at log position {}", mark.logPosition());
         }
@@ -99,7 +99,7 @@ final class BackgroundSnapshot implements AutoCloseable
                 NodeLog.LOG.warn("background snapshot failed: {}", ex.getMessage());
                 status.onSnapshotFailed();
                 // A cluster-wide snapshot would run out of disk space too.
-                if (!(ex instanceof SnapshotFailure))
+                if (!(ex instanceof SnapshotFailedException))
                 {
                     onFailure.run();
                 }
@@ -107,7 +107,7 @@ final class BackgroundSnapshot implements AutoCloseable
         }
     }
 
-    private LogMark awaitMark()
+    private LogCheckpoint awaitMark()
     {
         final long deadlineNs = System.nanoTime() + MARK_TIMEOUT_NS;
         status.requestMark();
@@ -117,17 +117,17 @@ final class BackgroundSnapshot implements AutoCloseable
             {
                 throw new IllegalStateException("timed out waiting for the service to apply the next timer tick");
             }
-            LockSupport.parkNanos(LOOK_INTERVAL_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
         return status.mark();
     }
 
     /** A restart replays the log only from the snapshot, so all earlier events must be fsynced first. */
-    private void awaitForcedEvents(final long eventPosition)
+    private void awaitSyncedEvents(final long eventPosition)
     {
-        while (!eventDisk.isForced(eventPosition))
+        while (!eventDisk.isSynced(eventPosition))
         {
-            LockSupport.parkNanos(LOOK_INTERVAL_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
     }
 
@@ -141,7 +141,7 @@ final class BackgroundSnapshot implements AutoCloseable
         try (OutputStream input = maker.getOutputStream();
             BufferedReader output = maker.inputReader(StandardCharsets.UTF_8))
         {
-            tell(input, job, messages);
+            sendJob(input, job, messages);
             output.lines().forEach((line) ->
             {
                 if (line.startsWith(SnapshotProcess.RECORDING))
@@ -160,13 +160,13 @@ final class BackgroundSnapshot implements AutoCloseable
             discard(recordings);
             final String message = "exit code " + exitCode + ", " + String.join("; ", messages);
             throw SnapshotProcess.NOT_WRITTEN == exitCode ?
-                new SnapshotFailure(message) : new IllegalStateException(message);
+                new SnapshotFailedException(message) : new IllegalStateException(message);
         }
         return recordings;
     }
 
     /** The write fails if the process has already exited. Its output then gives the reason. */
-    private static void tell(final OutputStream input, final SnapshotJob job, final List<String> messages)
+    private static void sendJob(final OutputStream input, final SnapshotJob job, final List<String> messages)
     {
         try
         {
@@ -209,8 +209,8 @@ final class BackgroundSnapshot implements AutoCloseable
         }
     }
 
-    /** Appends the snapshot to the recording log. {@link DiskPurge} deletes older snapshots later. */
-    private void enter(final LogMark mark, final long consensusRecordingId, final long serviceRecordingId)
+    /** Appends the snapshot to the recording log. {@link DiskPurger} deletes older snapshots later. */
+    private void enter(final LogCheckpoint mark, final long consensusRecordingId, final long serviceRecordingId)
         throws InterruptedException
     {
         final RecordingLog recordingLog = consensusModule.recordingLog();

@@ -37,8 +37,8 @@ final class DatagramGuard extends SelectedReceiveEndpoint
     private static final int BEGIN = DataHeaderFlyweight.BEGIN_FLAG;
     private static final int WHOLE = DataHeaderFlyweight.BEGIN_AND_END_FLAGS;
 
-    private final LogEnd logEnd;
-    private final StaleCanvass staleCanvass;
+    private final EndOfStreamInjector endOfStream;
+    private final CanvassPositionLimiter canvassLimiter;
 
     DatagramGuard(
         final UdpChannel channel,
@@ -46,12 +46,12 @@ final class DatagramGuard extends SelectedReceiveEndpoint
         final AtomicCounter statusIndicator,
         final MediaDriver.Context context,
         final WakeupGroup wakeupGroup,
-        final LogEnd logEnd,
-        final StaleCanvass staleCanvass)
+        final EndOfStreamInjector endOfStream,
+        final CanvassPositionLimiter canvassLimiter)
     {
         super(channel, dispatcher, statusIndicator, context, wakeupGroup);
-        this.logEnd = logEnd;
-        this.staleCanvass = staleCanvass;
+        this.endOfStream = endOfStream;
+        this.canvassLimiter = canvassLimiter;
     }
 
     @Override
@@ -62,7 +62,7 @@ final class DatagramGuard extends SelectedReceiveEndpoint
         final InetSocketAddress srcAddress,
         final int transportIndex)
     {
-        logEnd.onSetup(header);
+        endOfStream.onSetup(header);
         super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
     }
 
@@ -80,7 +80,7 @@ final class DatagramGuard extends SelectedReceiveEndpoint
         }
         if (CONSENSUS_STREAM_ID == header.streamId())
         {
-            staleCanvass.correct(buffer, length);
+            canvassLimiter.correct(buffer, length);
         }
         return super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
     }
@@ -140,7 +140,7 @@ final class DatagramGuard extends SelectedReceiveEndpoint
         }
         final boolean isArchive = ARCHIVE_STREAM_ID == streamId;
         final int templateId = unsignedShort(buffer, begin + MessageHeaderDecoder.templateIdEncodingOffset());
-        int unreadFields = (isArchive ? VariableFields.ARCHIVE : VariableFields.CLUSTER)
+        int unreadFields = (isArchive ? VarDataFieldTable.ARCHIVE : VarDataFieldTable.CLUSTER)
             .count(templateId, unsignedShort(buffer, begin + MessageHeaderDecoder.versionEncodingOffset()));
         if (!isArchive && 0 == unreadFields)
         {

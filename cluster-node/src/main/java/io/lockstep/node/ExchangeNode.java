@@ -7,7 +7,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.idle.WakeupGroup;
-import io.lockstep.service.EventDisk;
+import io.lockstep.service.EventFsyncWorker;
 import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.NodeStatus;
 import org.agrona.CloseHelper;
@@ -33,69 +33,73 @@ public final class ExchangeNode implements AutoCloseable
 
     private final CountDownLatch failed = new CountDownLatch(1);
     private final NodeStatus status = new NodeStatus();
-    private final AgentWatch watch = new AgentWatch();
+    private final AgentThreadTracker watch = new AgentThreadTracker();
     private final NodeConfiguration configuration;
     private final WakeupGroup wakeupGroup;
     private final DataDirLock lock;
-    private final ChainWatch chainWatch;
+    private final DivergenceMonitor divergenceMonitor;
     private final Thread watchdog = new Thread(this::watchAgents, "agent-watchdog");
     private MediaDriver mediaDriver;
     private Archive archive;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
-    private EventDisk eventDisk;
+    private EventFsyncWorker eventDisk;
     private NodeCounters counters;
     private StatusServer statusServer;
     private BackgroundSnapshot backgroundSnapshot;
-    private SnapshotSchedule snapshotSchedule;
-    private DiskPurge diskPurge;
-    private PeerWatch peerWatch;
+    private SnapshotScheduler snapshotSchedule;
+    private DiskPurger diskPurge;
+    private FailureDetector failureDetector;
     private volatile boolean isClosing;
 
     ExchangeNode(
         final NodeConfiguration configuration,
         final WakeupGroup wakeupGroup,
-        final BiFunction<NodeStatus, EventDisk, ? extends ClusteredService> service)
+        final BiFunction<NodeStatus, EventFsyncWorker, ? extends ClusteredService> service)
     {
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
         final Principals principals = Principals.read(configuration.principalsFile());
         lock = new DataDirLock(configuration.dataDir());
-        chainWatch = new ChainWatch(configuration, status.chainMarks(), status::onDifference, this::onOdd);
+        divergenceMonitor =
+            new DivergenceMonitor(configuration, status.chainMarks(), status::onDifference, this::onDivergence);
         try
         {
             final NodeContexts contexts = new NodeContexts(
-                configuration, principals, watch, new NodeErrors(status, () -> isClosing), this::onTermination,
+                configuration, principals, watch, new NodeErrorHandler(status, () -> isClosing), this::onTermination,
                 wakeupGroup);
             mediaDriver = MediaDriver.launch(contexts.mediaDriver());
             counters = new NodeCounters(mediaDriver);
-            final SnapshotLog snapshots = new SnapshotLog(contexts.clusterDir(), counters::snapshotCount);
+            final LatestSnapshotTracker snapshots =
+                new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
             statusServer =
                 new StatusServer(
-                    configuration, status, counters, snapshots, contexts.clusterDir(), chainWatch::agreedEventSeq);
-            NodeRebuild.discardIncomplete(configuration.dataDir());
-            TornRecordings.mend(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
+                    configuration, status, counters, snapshots, contexts.clusterDir(),
+                    divergenceMonitor::agreedEventSeq);
+            NodeRebuilder.discardIncomplete(configuration.dataDir());
+            TornRecordingRepairer.repair(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
             archive = Archive.launch(contexts.archive());
             eventDisk = contexts.eventDisk(archive);
-            NodeRebuild.ifEmpty(configuration, contexts);
-            StaleTail.cut(configuration, contexts);
-            TornEvents.cut(contexts);
-            OrphanedSnapshots.purge(contexts);
-            BrokenSnapshots.invalidate(contexts);
+            NodeRebuilder.ifEmpty(configuration, contexts);
+            UncommittedLogTruncator.truncate(configuration, contexts);
+            TornEventTruncator.truncate(contexts);
+            OrphanedSnapshotPurger.purge(contexts);
+            CorruptSnapshotInvalidator.invalidate(contexts);
             consensusModule = ConsensusModule.launch(contexts.consensusModule());
             container = contexts.launchContainer(service.apply(status, eventDisk));
             backgroundSnapshot = new BackgroundSnapshot(
                 configuration, contexts, status, eventDisk, consensusModule.context(), this::onNoBackgroundSnapshot);
             snapshotSchedule = newSnapshotSchedule(snapshots);
             snapshotSchedule.start();
-            chainWatch.start();
-            diskPurge = new DiskPurge(
-                contexts.clusterDir(), contexts::localArchive, chainWatch::slowestLogPosition, new EventPurge(
+            divergenceMonitor.start();
+            diskPurge = new DiskPurger(
+                contexts.clusterDir(), contexts::localArchive, divergenceMonitor::slowestLogPosition, new EventPurger(
                     contexts.archiveDir(), contexts::localArchive, status::unneededEventPosition,
-                    configuration.upkeep().eventRetention()), new FailedSnapshots(status, contexts::localArchive));
+                    configuration.upkeep().eventRetention()), new AbortedSnapshotPurger(status,
+                    contexts::localArchive));
             diskPurge.start();
-            peerWatch = new PeerWatch(configuration, (member) -> onEnd(member, contexts.logEnd()));
-            peerWatch.start();
+            failureDetector = new FailureDetector(configuration, (member) -> onEnd(member, contexts.endOfStream()));
+            failureDetector.start();
             watchdog.setDaemon(true);
             watchdog.start();
         }
@@ -103,7 +107,8 @@ public final class ExchangeNode implements AutoCloseable
         {
             isClosing = true;
             CloseHelper.quietCloseAll(
-                peerWatch, chainWatch, diskPurge, snapshotSchedule, backgroundSnapshot, container, consensusModule,
+                failureDetector, divergenceMonitor, diskPurge, snapshotSchedule, backgroundSnapshot, container,
+                consensusModule,
                 eventDisk, archive, statusServer, mediaDriver, lock);
             throw ex;
         }
@@ -126,19 +131,19 @@ public final class ExchangeNode implements AutoCloseable
         return new ExchangeNode(configuration, new WakeupGroup(), (status, disk) -> service.apply(status));
     }
 
-    private SnapshotSchedule newSnapshotSchedule(final SnapshotLog snapshots)
+    private SnapshotScheduler newSnapshotSchedule(final LatestSnapshotTracker snapshots)
     {
         final long intervalNs = configuration.upkeep().snapshotInterval().toNanos();
-        final SnapshotWish wish = new SnapshotWish(configuration.dataDir());
+        final SnapshotTrigger trigger = new SnapshotTrigger(configuration.dataDir());
         if (SnapshotMode.PAUSE == configuration.upkeep().snapshotMode())
         {
-            return new SnapshotSchedule(
-                intervalNs, wish::take, this::isLeader, snapshots::ageNs, counters::requestSnapshot);
+            return new SnapshotScheduler(
+                intervalNs, trigger::take, this::isLeader, snapshots::ageNs, counters::requestSnapshot);
         }
         // Stagger the nodes by id, so that they rarely take snapshots at the same time.
         final long earlierNs = intervalNs / 4 * configuration.nodeId() / configuration.members().size();
-        return new SnapshotSchedule(
-            intervalNs - earlierNs, wish::take, status::isStarted, snapshots::ageNs, backgroundSnapshot::request);
+        return new SnapshotScheduler(
+            intervalNs - earlierNs, trigger::take, status::isStarted, snapshots::ageNs, backgroundSnapshot::request);
     }
 
     private boolean isLeader()
@@ -154,9 +159,9 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
-    private void onOdd()
+    private void onDivergence()
     {
-        Exclusion.begin(configuration.dataDir());
+        QuarantineMarker.begin(configuration.dataDir());
         failed.countDown();
     }
 
@@ -169,13 +174,13 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
-    private void onEnd(final NodeConfiguration.Member member, final LogEnd logEnd)
+    private void onEnd(final NodeConfiguration.Member member, final EndOfStreamInjector endOfStream)
     {
         final NodeStatus.Leader leader = status.leader();
         if (null != leader && configuration.members().get(leader.memberId()) == member)
         {
             NodeLog.LOG.warn("the leader, node {}, has stopped; triggering an election", leader.memberId());
-            logEnd.send(leader.logSessionId(), counters.all());
+            endOfStream.send(leader.logSessionId(), counters.all());
         }
     }
 
@@ -248,7 +253,7 @@ public final class ExchangeNode implements AutoCloseable
         final boolean isLeader = !hasFailed() && Cluster.Role.LEADER == role();
         wakeupGroup.startPolling();
         statusServer.onStopping();
-        CloseHelper.quietCloseAll(peerWatch, chainWatch, diskPurge, snapshotSchedule, backgroundSnapshot);
+        CloseHelper.quietCloseAll(failureDetector, divergenceMonitor, diskPurge, snapshotSchedule, backgroundSnapshot);
         CloseHelper.quietClose(consensusModule);
         statusServer.onRetired();
         if (isLeader)
@@ -256,7 +261,7 @@ public final class ExchangeNode implements AutoCloseable
             linger(LINGER_NS);
         }
         CloseHelper.quietCloseAll(container, eventDisk, archive);
-        if (chainWatch.isOdd())
+        if (divergenceMonitor.hasDiverged())
         {
             linger(SHOW_DIFFERENCE_NS);
         }
@@ -278,7 +283,7 @@ public final class ExchangeNode implements AutoCloseable
         isClosing = true;
         wakeupGroup.startPolling();
         statusServer.onStopping();
-        CloseHelper.quietCloseAll(peerWatch, chainWatch, diskPurge, snapshotSchedule, backgroundSnapshot);
+        CloseHelper.quietCloseAll(failureDetector, divergenceMonitor, diskPurge, snapshotSchedule, backgroundSnapshot);
         CloseHelper.quietClose(eventDisk);
         // Close the HTTP port right after the driver, as happens when a process is killed.
         CloseHelper.quietCloseAll(mediaDriver, statusServer, archive, container, consensusModule, lock);

@@ -18,8 +18,8 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.idle.WakeupGroup;
-import io.lockstep.service.EventDisk;
-import io.lockstep.service.SnapshotFailure;
+import io.lockstep.service.EventFsyncWorker;
+import io.lockstep.service.SnapshotFailedException;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
@@ -60,12 +60,12 @@ final class NodeContexts
 
     private final NodeConfiguration configuration;
     private final Principals principals;
-    private final AgentWatch watch;
+    private final AgentThreadTracker watch;
     private final WakeupGroup wakeupGroup;
     private final NodeWakeups wakeups;
-    private final ConsensusTasks consensusTasks = new ConsensusTasks();
-    private final LogSetup logSetup;
-    private final LogEnd logEnd;
+    private final ConsensusThreadExecutor consensusTasks = new ConsensusThreadExecutor();
+    private final SetupFrameResender setupResender;
+    private final EndOfStreamInjector endOfStream;
     private final ErrorHandler errorHandler;
     private final Runnable terminationHook;
     private final File aeronDir;
@@ -75,7 +75,7 @@ final class NodeContexts
     NodeContexts(
         final NodeConfiguration configuration,
         final Principals principals,
-        final AgentWatch watch,
+        final AgentThreadTracker watch,
         final ErrorHandler errorHandler,
         final Runnable terminationHook)
     {
@@ -85,17 +85,17 @@ final class NodeContexts
     NodeContexts(
         final NodeConfiguration configuration,
         final Principals principals,
-        final AgentWatch watch,
+        final AgentThreadTracker watch,
         final ErrorHandler errorHandler,
         final Runnable terminationHook,
         final WakeupGroup wakeupGroup)
     {
         this.wakeupGroup = wakeupGroup;
         wakeups = new NodeWakeups(wakeupGroup, configuration.groupCommit());
-        logSetup = new LogSetup(System::nanoTime, wakeupGroup);
+        setupResender = new SetupFrameResender(System::nanoTime, wakeupGroup);
         this.configuration = configuration;
         this.principals = principals;
-        logEnd = new LogEnd(configuration.self());
+        endOfStream = new EndOfStreamInjector(configuration.self());
         this.watch = watch;
         this.errorHandler = errorHandler;
         this.terminationHook = terminationHook;
@@ -114,19 +114,19 @@ final class NodeContexts
         return clusterDir;
     }
 
-    ConsensusTasks consensusTasks()
+    ConsensusThreadExecutor consensusTasks()
     {
         return consensusTasks;
     }
 
-    LogEnd logEnd()
+    EndOfStreamInjector endOfStream()
     {
-        return logEnd;
+        return endOfStream;
     }
 
     private long termEnd(final long leadershipTermId)
     {
-        return StaleTail.end(StaleTail.terms(clusterDir), leadershipTermId);
+        return UncommittedLogTruncator.end(UncommittedLogTruncator.terms(clusterDir), leadershipTermId);
     }
 
     MediaDriver.Context mediaDriver()
@@ -141,16 +141,16 @@ final class NodeContexts
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
-            .epochClock(SteadyClock.INSTANCE::timeMs)
-            .sharedIdleStrategy(logSetup.runWith(idleStrategy))
-            .sendChannelEndpointSupplier(logSetup::newEndpoint)
+            .epochClock(SlewedClock.INSTANCE::timeMs)
+            .sharedIdleStrategy(setupResender.runWith(idleStrategy))
+            .sendChannelEndpointSupplier(setupResender::newEndpoint)
             .mtuLength(configuration.datagramBytes())
             .ipcTermBufferLength(IPC_TERM_LENGTH)
             .publicationTermBufferLength(PUBLICATION_TERM_LENGTH)
             .termBufferSparseFile(true)
             .spiesSimulateConnection(true)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramGuard(
-                channel, dispatcher, status, ctx, wakeupGroup, logEnd, new StaleCanvass(this::termEnd)))
+                channel, dispatcher, status, ctx, wakeupGroup, endOfStream, new CanvassPositionLimiter(this::termEnd)))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);
     }
@@ -162,7 +162,7 @@ final class NodeContexts
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .archiveDir(archiveDir)
             .markFileDir(aeronDir)
-            .epochClock(SteadyClock.INSTANCE::timeMs)
+            .epochClock(SlewedClock.INSTANCE::timeMs)
             .deleteArchiveOnStart(false)
             .controlChannel(udp(configuration.self().archiveEndpoint()))
             .replicationChannel(replicationChannel())
@@ -189,9 +189,9 @@ final class NodeContexts
             .errorHandler(errorHandler);
     }
 
-    EventDisk eventDisk(final Archive archive)
+    EventFsyncWorker eventDisk(final Archive archive)
     {
-        return new EventDisk(
+        return new EventFsyncWorker(
             archiveDir.toPath(), archive.context()::fileSyncLevel, configuration.profile().fileSyncLevel(),
             watch.threadFactory("event-disk"), errorHandler);
     }
@@ -214,8 +214,8 @@ final class NodeContexts
             .replicationChannel(replicationChannel())
             .archiveContext(localArchive())
             .fileSyncLevel(configuration.profile().fileSyncLevel())
-            .epochClock(SteadyClock.INSTANCE::timeMs)
-            .clusterClock(SteadyClock.INSTANCE)
+            .epochClock(SlewedClock.INSTANCE::timeMs)
+            .clusterClock(SlewedClock.INSTANCE)
             .timerServiceSupplier(wakeups::newTimerService)
             .maxConcurrentSessions(MAX_SESSIONS)
             .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
@@ -224,7 +224,7 @@ final class NodeContexts
             .leaderHeartbeatIntervalNs(leaderTimeoutNs / 50)
             .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
             .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(20))
-            .random(new NominationOrder(configuration.nodeId(), () -> context.electionCounter().get()))
+            .random(new OrderedNominationDelay(configuration.nodeId(), () -> context.electionCounter().get()))
             .startupCanvassTimeoutNs(Math.max(TimeUnit.SECONDS.toNanos(5), 2 * leaderTimeoutNs))
             .authenticatorSupplier(() -> new ChallengeAuthenticator(principals))
             .authorisationServiceSupplier(() -> ClusterAuthorisation.INSTANCE)
@@ -237,7 +237,7 @@ final class NodeContexts
 
     ClusteredServiceContainer.Context container(final ClusteredService service)
     {
-        final RefusedRecording refused = new RefusedRecording(System::nanoTime);
+        final RejectedRecordingGuard guard = new RejectedRecordingGuard(System::nanoTime);
         return new ClusteredServiceContainer.Context()
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .clusterDir(clusterDir)
@@ -245,11 +245,11 @@ final class NodeContexts
             .archiveContext(localArchive())
             .clusteredService(service)
             .serviceName("exchange")
-            .epochClock(SteadyClock.INSTANCE::timeMs)
+            .epochClock(SlewedClock.INSTANCE::timeMs)
             .threadFactory(watch.threadFactory("exchange-service"))
             .idleStrategySupplier(() ->
-                refused.runWith(configuration.idleMode().strategy(() -> wakeups.service(service))))
-            .errorHandler((error) -> onServiceError(error, refused))
+                guard.runWith(configuration.idleMode().strategy(() -> wakeups.service(service))))
+            .errorHandler((error) -> onServiceError(error, guard))
             .terminationHook(terminationHook);
     }
 
@@ -268,12 +268,12 @@ final class NodeContexts
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE))));
     }
 
-    private void onServiceError(final Throwable error, final RefusedRecording refused)
+    private void onServiceError(final Throwable error, final RejectedRecordingGuard guard)
     {
         if (isOfSnapshot(error))
         {
-            refused.onRefused();
-            errorHandler.onError(new SnapshotFailure(error.getMessage()));
+            guard.onRejected();
+            errorHandler.onError(new SnapshotFailedException(error.getMessage()));
         }
         else
         {

@@ -79,7 +79,7 @@ final class NodeMetrics
 
     private final NodeStatus status;
     private final NodeCounters aeronCounters;
-    private final SnapshotLog snapshots;
+    private final LatestSnapshotTracker snapshots;
     private final ProcessMetrics process;
     private final long snapshotIntervalSeconds;
 
@@ -87,7 +87,7 @@ final class NodeMetrics
         final NodeConfiguration configuration,
         final NodeStatus status,
         final NodeCounters aeronCounters,
-        final SnapshotLog snapshots)
+        final LatestSnapshotTracker snapshots)
     {
         this.status = status;
         this.aeronCounters = aeronCounters;
@@ -107,7 +107,7 @@ final class NodeMetrics
         scrape.add(LOG_POSITION, status.logPosition());
         scrape.add(SNAPSHOT_INTERVAL, snapshotIntervalSeconds);
         final long snapshotAgeSeconds = snapshots.ageSeconds();
-        if (SnapshotLog.NONE != snapshotAgeSeconds)
+        if (LatestSnapshotTracker.NONE != snapshotAgeSeconds)
         {
             scrape.add(SNAPSHOT_AGE, snapshotAgeSeconds);
         }
@@ -138,7 +138,7 @@ final class NodeMetrics
         {
             if (RejectCode.NONE != code)
             {
-                scrape.add(REFUSALS, counters.refusals(code), code.name());
+                scrape.add(REFUSALS, counters.rejects(code), code.name());
             }
         }
         LIMITS.forEach((stock, limit) ->

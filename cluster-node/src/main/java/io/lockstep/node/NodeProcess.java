@@ -60,8 +60,8 @@ final class NodeProcess
         try
         {
             final NodeConfiguration configuration = NodeConfiguration.read(Path.of(args[0]));
-            Exclusion.check(configuration.dataDir());
-            MemoryNeed.warnings().forEach(NodeLog.LOG::warn);
+            QuarantineMarker.check(configuration.dataDir());
+            MemoryEstimate.warnings().forEach(NodeLog.LOG::warn);
             return StartGate.pass(configuration, isStopping::get) ? runNode(configuration, barrier) : CLEAN;
         }
         catch (final ConfigurationException ex)

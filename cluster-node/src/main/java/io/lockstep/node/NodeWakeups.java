@@ -21,10 +21,10 @@ import java.util.concurrent.TimeUnit;
  * Defines which of a node's threads wakes which. Each wakes only its successors on a command's path, because a needless
  * wake-up costs more processor time than the command.
  * <pre>
- * media driver -&gt; consensus module (ingress, consensus messages), archive (all other streams)
+ * media driver     -&gt; consensus module (ingress, consensus messages), archive (all other streams)
  * consensus module -&gt; media driver, archive (on the leader), service (when the commit position moves)
- * archive -&gt; consensus module (after a write), media driver (after a replay or a response)
- * service -&gt; archive (events), media driver (replies, on the leader)
+ * archive          -&gt; consensus module (after a write), media driver (after a replay or a response)
+ * service          -&gt; archive (events), media driver (replies, on the leader)
  * </pre>
  * A follower's service is not latency-critical unless a client replays its events. It applies the log in batches,
  * whenever all threads are woken or its sleep times out.

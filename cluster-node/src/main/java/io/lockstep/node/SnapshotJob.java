@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.lockstep.service.LogMark;
+import io.lockstep.service.LogCheckpoint;
 
 import java.io.BufferedReader;
 import java.io.File;
@@ -31,10 +31,10 @@ record SnapshotJob(
     long fromPosition,
     long consensusSnapshotId,
     long serviceSnapshotId,
-    LogMark mark)
+    LogCheckpoint mark)
 {
     /** Creates the job that replays from the node's latest snapshot to the mark. */
-    static SnapshotJob of(final NodeConfiguration configuration, final File clusterDir, final LogMark mark)
+    static SnapshotJob of(final NodeConfiguration configuration, final File clusterDir, final LogCheckpoint mark)
     {
         try (RecordingLog recordingLog = new RecordingLog(clusterDir, false))
         {
@@ -78,6 +78,6 @@ record SnapshotJob(
         final long[] numbers = lines.stream().skip(3).mapToLong(Long::parseLong).toArray();
         return new SnapshotJob(
             lines.get(0), Path.of(lines.get(1)), Path.of(lines.get(2)), numbers[0], numbers[1], numbers[2], numbers[3],
-            new LogMark(numbers[4], numbers[5], numbers[6], numbers[7], numbers[8], numbers[9]));
+            new LogCheckpoint(numbers[4], numbers[5], numbers[6], numbers[7], numbers[8], numbers[9]));
     }
 }

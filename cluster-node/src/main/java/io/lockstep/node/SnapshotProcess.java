@@ -11,8 +11,8 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.lockstep.service.LogReplica;
-import io.lockstep.service.SnapshotFailure;
+import io.lockstep.service.OfflineReplica;
+import io.lockstep.service.SnapshotFailedException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
@@ -83,7 +83,7 @@ final class SnapshotProcess
     /** Takes the snapshot described on standard input. */
     public static void main(final String[] args) throws IOException
     {
-        offerToKernel();
+        raiseOomScore();
         yieldToOtherSessions();
         final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         final SnapshotJob job = SnapshotJob.read(input);
@@ -101,7 +101,7 @@ final class SnapshotProcess
             {
                 System.out.println(cause);
             }
-            exitCode = ex instanceof SnapshotFailure ? NOT_WRITTEN : 1;
+            exitCode = ex instanceof SnapshotFailedException ? NOT_WRITTEN : 1;
         }
         System.out.flush();
         Runtime.getRuntime().halt(exitCode);
@@ -127,7 +127,7 @@ final class SnapshotProcess
     }
 
     /** Makes the kernel's OOM killer choose this process instead of the node. */
-    private static void offerToKernel()
+    private static void raiseOomScore()
     {
         try
         {
@@ -183,7 +183,7 @@ final class SnapshotProcess
 
     private void run()
     {
-        final LogReplica replica = new LogReplica(job.mark(), idleStrategy, System.out::println);
+        final OfflineReplica replica = new OfflineReplica(job.mark(), idleStrategy, System.out::println);
         if (job.hasOlderSnapshot())
         {
             replay(job.consensusSnapshotId(), 0, AeronArchive.NULL_LENGTH, replica::loadConsensus);
@@ -214,7 +214,7 @@ final class SnapshotProcess
     /** A snapshot must not be ahead of the node's recorded events, or a restart would leave a gap in the stream. */
     private void awaitEvents()
     {
-        final long recordingId = NodeRebuild.newestEvents(archive);
+        final long recordingId = NodeRebuilder.newestEvents(archive);
         await("the events of the snapshot are recorded",
             () -> archive.getMaxRecordedPosition(recordingId) >= job.mark().eventPosition());
     }

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Delays a starting node until a peer is leader. A crashed leader may hold uncommitted log entries, and {@link
- * StaleTail} can truncate them only once the next leadership term has begun.
+ * UncommittedLogTruncator} can truncate them only once the next leadership term has begun.
  * <p>
  * The node does not wait if too few peers are running to elect a leader, as after a power loss or on the first start.
  * <p>
@@ -33,8 +33,8 @@ final class StartGate
     /** The node has not joined the cluster since it started. */
     static final String STARTS = "starts";
 
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
 
@@ -45,11 +45,11 @@ final class StartGate
     /** Blocks until the node may start. Returns false if shutdown was requested first. */
     static boolean pass(final NodeConfiguration configuration, final BooleanSupplier isStopping)
     {
-        return pass(configuration, PATIENCE_NS + 2 * configuration.peers().leaderTimeout().toNanos(), isStopping);
+        return pass(configuration, TIMEOUT_NS + 2 * configuration.peers().leaderTimeout().toNanos(), isStopping);
     }
 
     static boolean pass(
-        final NodeConfiguration configuration, final long patienceNs, final BooleanSupplier isStopping)
+        final NodeConfiguration configuration, final long timeoutNs, final BooleanSupplier isStopping)
     {
         final int required = configuration.peers().required();
         if (0 == required)
@@ -70,13 +70,14 @@ final class StartGate
                 {
                     return true;
                 }
-                if (System.nanoTime() - beginNs >= patienceNs && isMajority(others) && hasLog(configuration))
+                if (System.nanoTime() - beginNs >= timeoutNs && isMajority(others) && hasLog(configuration))
                 {
                     NodeLog.LOG.warn(
-                        "node {} timed out waiting for its peers; joining those that are running", configuration.nodeId());
+                        "node {} timed out waiting for its peers; joining those that are running",
+                        configuration.nodeId());
                     return true;
                 }
-                LockSupport.parkNanos(LOOK_INTERVAL_NS);
+                LockSupport.parkNanos(POLL_INTERVAL_NS);
             }
             return false;
         }
@@ -119,9 +120,9 @@ final class StartGate
 
     private static String standing(final NodeConfiguration.Member member)
     {
-        final String standing = Peer.get(member, PAGE).trim();
+        final String standing = PeerHttpClient.get(member, PAGE).trim();
         // Older releases do not serve this page.
-        return standing.isEmpty() && !Peer.get(member, "/livez").isEmpty() ? STARTS : standing;
+        return standing.isEmpty() && !PeerHttpClient.get(member, "/livez").isEmpty() ? STARTS : standing;
     }
 
     private static HttpServer serve(final NodeConfiguration configuration, final String waiting)

@@ -34,10 +34,10 @@ final class StatusServer implements AutoCloseable
     private final int nodeId;
     private final NodeStatus status;
     private final NodeCounters counters;
-    private final SnapshotLog snapshots;
+    private final LatestSnapshotTracker snapshots;
     private final LongSupplier agreedEventSeq;
     private final NodeMetrics metrics;
-    private final Lifelines lifelines = new Lifelines();
+    private final FailureDetectorServer lifelines = new FailureDetectorServer();
     private final HttpServer server;
     private boolean isClosed;
 
@@ -45,7 +45,7 @@ final class StatusServer implements AutoCloseable
         final NodeConfiguration configuration,
         final NodeStatus status,
         final NodeCounters counters,
-        final SnapshotLog snapshots,
+        final LatestSnapshotTracker snapshots,
         final File clusterDir,
         final LongSupplier agreedEventSeq)
     {
@@ -72,7 +72,7 @@ final class StatusServer implements AutoCloseable
         server.createContext("/status", this::onStatus);
         server.createContext("/chain", this::onChain);
         server.createContext("/terms", (exchange) ->
-            respond(exchange, OK, "text/plain", Peer.text(StaleTail.terms(clusterDir))));
+            respond(exchange, OK, "text/plain", PeerHttpClient.text(UncommittedLogTruncator.terms(clusterDir))));
         server.createContext(StartGate.PAGE, (exchange) -> respond(exchange, OK, "text/plain", standing() + "\n"));
         server.createContext("/lifeline", lifelines::add);
         server.createContext("/metrics", this::onMetrics);
@@ -128,7 +128,7 @@ final class StatusServer implements AutoCloseable
         }
         final long after = Long.parseLong(query.substring(query.indexOf('=') + 1));
         respond(exchange, OK, "text/plain",
-            status.logPosition() + "\n" + Peer.text(status.chainMarks().after(after)));
+            status.logPosition() + "\n" + PeerHttpClient.text(status.chainMarks().after(after)));
     }
 
     private void onMetrics(final HttpExchange exchange) throws IOException
@@ -160,8 +160,8 @@ final class StatusServer implements AutoCloseable
             ",\"stateHashLogPosition\":" + status.stateHashLogPosition() +
             ",\"stateHashCount\":" + status.stateHashCount() +
             ",\"snapshotCount\":" + (isClosed ? 0 : counters.snapshotCount()) +
-            ",\"snapshotLogPosition\":" + (isClosed ? SnapshotLog.NONE : snapshots.logPosition()) +
-            ",\"snapshotAgeSeconds\":" + (isClosed ? SnapshotLog.NONE : snapshots.ageSeconds()) +
+            ",\"snapshotLogPosition\":" + (isClosed ? LatestSnapshotTracker.NONE : snapshots.logPosition()) +
+            ",\"snapshotAgeSeconds\":" + (isClosed ? LatestSnapshotTracker.NONE : snapshots.ageSeconds()) +
             ",\"droppedReplies\":" + status.droppedReplyCount() +
             ",\"errors\":" + status.errorCount() + "}\n";
     }

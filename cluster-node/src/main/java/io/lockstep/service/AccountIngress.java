@@ -249,7 +249,7 @@ final class AccountIngress
         {
             final RejectCode code =
                 0 == core.chainId() ? RejectCode.NOT_INITIALISED : RejectCode.UNKNOWN_ACCOUNT;
-            replies.refuse(code, accountId, core.nowNs());
+            replies.reject(code, accountId, core.nowNs());
         }
         else
         {

@@ -23,13 +23,13 @@ final class ClusterSnapshotTaker extends SnapshotTaker
     private static final long CONSENSUS_MODULE = 1;
     private static final long SERVICE = 2;
 
-    private final LogMark mark;
+    private final LogCheckpoint mark;
     private final int appVersion;
 
     ClusterSnapshotTaker(
         final ExclusivePublication publication,
         final IdleStrategy idleStrategy,
-        final LogMark mark,
+        final LogCheckpoint mark,
         final int appVersion)
     {
         super(publication, idleStrategy, null);
@@ -37,7 +37,7 @@ final class ClusterSnapshotTaker extends SnapshotTaker
         this.appVersion = appVersion;
     }
 
-    void take(final ConsensusState state)
+    void take(final ConsensusModuleState state)
     {
         markBegin(CONSENSUS_MODULE, mark.logPosition(), mark.leadershipTermId(), 0, TimeUnit.NANOSECONDS, appVersion);
         final ExpandableArrayBuffer module = new ExpandableArrayBuffer();
@@ -59,7 +59,7 @@ final class ClusterSnapshotTaker extends SnapshotTaker
         markEnd(CONSENSUS_MODULE, mark.logPosition(), mark.leadershipTermId(), 0, TimeUnit.NANOSECONDS, appVersion);
     }
 
-    private void take(final ConsensusState.Session session)
+    private void take(final ConsensusModuleState.Session session)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final ClusterSessionEncoder encoder = new ClusterSessionEncoder()

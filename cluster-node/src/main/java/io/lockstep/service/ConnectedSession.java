@@ -11,7 +11,7 @@ final class ConnectedSession
     private final ClientSession clientSession;
     private final Principal principal;
     /** Null until the session is first back pressured. */
-    private WaitingReplies waitingReplies;
+    private ReplyBacklog backlog;
 
     ConnectedSession(final ClientSession clientSession, final Principal principal)
     {
@@ -41,24 +41,24 @@ final class ConnectedSession
      */
     boolean isBehind()
     {
-        return null != waitingReplies && !waitingReplies.isEmpty();
+        return null != backlog && !backlog.isEmpty();
     }
 
-    WaitingReplies waitingReplies()
+    ReplyBacklog backlog()
     {
-        if (null == waitingReplies)
+        if (null == backlog)
         {
-            waitingReplies = new WaitingReplies(clientSession);
+            backlog = new ReplyBacklog(clientSession);
         }
-        return waitingReplies;
+        return backlog;
     }
 
-    void closeWaitingReplies(final Aeron aeron)
+    void closeBacklog(final Aeron aeron)
     {
-        if (null != waitingReplies)
+        if (null != backlog)
         {
-            waitingReplies.close(aeron);
-            waitingReplies = null;
+            backlog.close(aeron);
+            backlog = null;
         }
     }
 }

@@ -41,7 +41,7 @@ final class Deduplicator
     private final ExchangeStateMachine core;
     private final EventPublisher events;
     private final ResultPublisher replies;
-    private final Verdicts verdicts;
+    private final VerdictStore verdicts;
     private CommandIdentity identity;
     private boolean isKeyed;
     private boolean hasOwnKey;
@@ -56,7 +56,7 @@ final class Deduplicator
         final ExchangeStateMachine core,
         final EventPublisher events,
         final ResultPublisher replies,
-        final Verdicts verdicts)
+        final VerdictStore verdicts)
     {
         this.command = command;
         this.core = core;
@@ -79,7 +79,8 @@ final class Deduplicator
         command.verdict.accountId = decoder.accountId();
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
         // Money commands are also matched by their fields, because a caller may retry under another key.
-        hasOwnKey = core.featureLevel() >= Verdicts.FEATURE_LEVEL && (!isKeyed || Scope.MONEY == identity.scope()) &&
+        hasOwnKey = core.featureLevel() >= VerdictStore.FEATURE_LEVEL && (!isKeyed ||
+        Scope.MONEY == identity.scope()) &&
             hashFields(decoder, buffer);
         isEvicted = false;
         if (isKeyed)
@@ -189,7 +190,7 @@ final class Deduplicator
         {
             // The envelope's template id signals to the client that the original's outcome is unknown.
             command.templateId = IdempotentCommandDecoder.TEMPLATE_ID;
-            replies.refuse(RejectCode.STALE_REQUEST, decoder.accountId(), core.nowNs());
+            replies.reject(RejectCode.STALE_REQUEST, decoder.accountId(), core.nowNs());
             return;
         }
         if (!first.isRejected() && first.orderCount > 0 && Scope.KEY != identity.scope())
@@ -218,7 +219,7 @@ final class Deduplicator
     {
         command.verdict.code = idempotencyKey.rejectCode;
         events.endCommand();
-        replies.refuse(idempotencyKey.rejectCode, Quantities.NULL_VALUE, core.nowNs());
+        replies.reject(idempotencyKey.rejectCode, Quantities.NULL_VALUE, core.nowNs());
     }
 
     /** Stores the verdict of the current command, which is not a duplicate. */

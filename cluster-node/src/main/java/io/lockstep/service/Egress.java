@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Sends replies to client sessions without blocking. Replies to a back-pressured session are queued and sent between
- * commands. A session whose backlog exceeds {@link WaitingReplies#MAX_BYTES} is closed through the log.
+ * commands. A session whose backlog exceeds {@link ReplyBacklog#MAX_BYTES} is closed through the log.
  * <p>
  * Replicated state never depends on whether a reply was sent, because followers send none.
  */
@@ -41,7 +41,7 @@ class Egress
     /** Whether a session's backlog is near the limit at which the session is closed. */
     boolean isNearlyFull(final ConnectedSession session)
     {
-        return session.isBehind() && session.waitingReplies().isNearlyFull();
+        return session.isBehind() && session.backlog().isNearlyFull();
     }
 
     void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
@@ -73,7 +73,7 @@ class Egress
         {
             behind.add(session);
         }
-        if (!session.waitingReplies().add(buffer, length))
+        if (!session.backlog().add(buffer, length))
         {
             status.onReplyDropped();
             session.clientSession().close();
@@ -98,7 +98,7 @@ class Egress
             }
             else
             {
-                sent += session.waitingReplies().send(cluster, leadershipTermId);
+                sent += session.backlog().send(cluster, leadershipTermId);
                 if (!session.isBehind())
                 {
                     behind.remove(i);
@@ -112,6 +112,6 @@ class Egress
     void forget(final ConnectedSession session)
     {
         behind.remove(session);
-        session.closeWaitingReplies(cluster.aeron());
+        session.closeBacklog(cluster.aeron());
     }
 }

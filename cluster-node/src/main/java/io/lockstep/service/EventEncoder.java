@@ -47,7 +47,7 @@ import io.lockstep.sbe.event.OrderTriggeredEncoder;
 import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
 
-import static io.lockstep.service.EventWords.join;
+import static io.lockstep.service.EventWordPacker.join;
 import static org.agrona.UnsafeApi.putLong;
 
 /**
@@ -83,7 +83,7 @@ final class EventEncoder implements ExchangeEvents
 
     static
     {
-        EventLayout.check();
+        EventLayoutCheck.check();
     }
 
     EventEncoder(final CommandContext command, final EventPublisher events, final NodeStatus status)
@@ -326,7 +326,7 @@ final class EventEncoder implements ExchangeEvents
         put(body + OrderAcceptedEncoder.balanceEncodingOffset(), after);
         putLong(body + OrderAcceptedEncoder.holdAssetIdEncodingOffset(),
             join(holdAsset, order.instrument().instrumentId()));
-        EventWords.put(body + OrderAcceptedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
+        EventWordPacker.put(body + OrderAcceptedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
     }
 
     @Override
@@ -353,7 +353,7 @@ final class EventEncoder implements ExchangeEvents
         put(body + OrderClosedEncoder.balanceEncodingOffset(), after);
         putLong(body + OrderClosedEncoder.holdAssetIdEncodingOffset(),
             join(holdAsset, order.instrument().instrumentId()));
-        EventWords.put(body + OrderClosedEncoder.sideEncodingOffset(),
+        EventWordPacker.put(body + OrderClosedEncoder.sideEncodingOffset(),
             order.sideCode() | status.code() << 8 | reason.code() << 16, order.clientOrderId());
     }
 
@@ -418,7 +418,7 @@ final class EventEncoder implements ExchangeEvents
         putLong(body + OrderReplacedEncoder.holdAmountEncodingOffset(), order.heldAmount());
         put(body + OrderReplacedEncoder.balanceEncodingOffset(), after);
         putLong(body + OrderReplacedEncoder.holdAssetIdEncodingOffset(), join(holdAsset, instrument.instrumentId()));
-        EventWords.put(body + OrderReplacedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
+        EventWordPacker.put(body + OrderReplacedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
     }
 
     @Override

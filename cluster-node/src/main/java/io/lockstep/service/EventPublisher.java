@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-import static io.lockstep.service.EventWords.join;
+import static io.lockstep.service.EventWordPacker.join;
 import static org.agrona.UnsafeApi.putLong;
 
 /**
@@ -123,11 +123,11 @@ final class EventPublisher
     }
 
     /** Counts a rejected command, unless it is being replayed after a restart. */
-    void countRefusal(final RejectCode code)
+    void countReject(final RejectCode code)
     {
         if (RejectCode.NONE != code && !isReplaying)
         {
-            counters.onRefusal(code);
+            counters.onReject(code);
         }
     }
 

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
  * starts at that position. That happens on a new node, after a lost tail, and after loading another node's snapshot.
  * Consumers find the missing range on the other nodes, at the same positions.
  * <p>
- * With the profile {@code durable}, {@link EventDisk} fsyncs the events instead of the archive.
+ * With the profile {@code durable}, {@link EventFsyncWorker} fsyncs the events instead of the archive.
  * <p>
  * Events are batched for up to a millisecond, because the archive writes one large block much faster than many small
  * ones.
@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
  * A recording from an older release may end with padding in place of an unfinished event. That padding is truncated,
  * because the next event must directly follow the last recorded one.
  */
-final class EventRecording implements RecordedChannel
+final class EventRecording implements RecordedEventChannel
 {
     private static final long START_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -46,7 +46,7 @@ final class EventRecording implements RecordedChannel
     private final CountersReader counters;
     private final int recordingCounterId;
     private final long recordingId;
-    private final EventDisk disk;
+    private final EventFsyncWorker disk;
     private final EventBatch batch;
     private long endOfFile;
     /** Never filled: it only serves to make Aeron rotate to the next term. */
@@ -58,7 +58,7 @@ final class EventRecording implements RecordedChannel
      *
      * @param eventPosition the stream position of the restored state.
      */
-    EventRecording(final Cluster cluster, final long eventPosition, final EventDisk disk)
+    EventRecording(final Cluster cluster, final long eventPosition, final EventFsyncWorker disk)
     {
         this(cluster.aeron(), cluster.context().archiveContext(), cluster.idleStrategy(), eventPosition, disk);
     }
@@ -69,7 +69,7 @@ final class EventRecording implements RecordedChannel
         final AeronArchive.Context archiveContext,
         final IdleStrategy idleStrategy,
         final long eventPosition,
-        final EventDisk disk)
+        final EventFsyncWorker disk)
     {
         this.disk = disk;
         this.idleStrategy = idleStrategy;
@@ -83,7 +83,7 @@ final class EventRecording implements RecordedChannel
                 publicationChannel(tail.streamPosition()), EventStream.STREAM_ID);
             final long position = tail.streamPosition();
             batch = new EventBatch(publication.sessionId(), position, publication::offerBlock);
-            disk.beginUnforced(() -> begin(archive, found));
+            disk.beginUnsynced(() -> begin(archive, found));
             recordingCounterId = recordingCounter(archive);
             recordingId = RecordingPos.getRecordingId(counters, recordingCounterId);
             disk.start(archive, recordingId, position);
@@ -270,7 +270,7 @@ final class EventRecording implements RecordedChannel
 
     private boolean isRecorded(final long position)
     {
-        return recorded() >= position && disk.isForced(position);
+        return recorded() >= position && disk.isSynced(position);
     }
 
     /**

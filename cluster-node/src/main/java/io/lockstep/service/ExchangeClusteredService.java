@@ -30,23 +30,23 @@ public final class ExchangeClusteredService implements ClusteredService
     private final ConnectedSessions sessions = new ConnectedSessions();
     private final EventPublisher events;
     private final ExchangeStateMachine core;
-    private final Verdicts verdicts = new Verdicts();
-    private final LogLookahead lookahead;
+    private final VerdictStore verdicts = new VerdictStore();
+    private final LogPrefetcher lookahead;
     private final IngressAdapter ingress;
     private final Egress egress;
-    private final Farewells farewells = new Farewells();
-    private final RecordedChannel.Source recordings;
-    private RecordedChannel recording;
+    private final SessionCloseNotifier closeNotifier = new SessionCloseNotifier();
+    private final RecordedEventChannel.Source recordings;
+    private RecordedEventChannel recording;
     private Cluster cluster;
 
     /** @param status publishes the service's progress to other threads. */
     public ExchangeClusteredService(final NodeStatus status)
     {
-        this(status, EventDisk.NONE);
+        this(status, EventFsyncWorker.NONE);
     }
 
     /** @param disk fsyncs the recorded events. */
-    public ExchangeClusteredService(final NodeStatus status, final EventDisk disk)
+    public ExchangeClusteredService(final NodeStatus status, final EventFsyncWorker disk)
     {
         this(status, UnaryOperator.identity(),
             (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, disk));
@@ -55,12 +55,14 @@ public final class ExchangeClusteredService implements ClusteredService
     /** @param between lets tests insert a listener between the core and the event publishers. */
     public ExchangeClusteredService(final NodeStatus status, final UnaryOperator<ExchangeEvents> between)
     {
-        this(status, between, (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, EventDisk.NONE));
+        this(status, between, (cluster, eventPosition) -> new EventRecording(cluster, eventPosition,
+            EventFsyncWorker.NONE));
     }
 
     /** @param recordings opens the event stream, which need not be a recording of this node. */
     ExchangeClusteredService(
-        final NodeStatus status, final UnaryOperator<ExchangeEvents> between, final RecordedChannel.Source recordings)
+        final NodeStatus status, final UnaryOperator<ExchangeEvents> between,
+        final RecordedEventChannel.Source recordings)
     {
         final CommandContext command = new CommandContext();
         this.status = status;
@@ -70,7 +72,7 @@ public final class ExchangeClusteredService implements ClusteredService
         final ExecutionReportPublisher reports = new ExecutionReportPublisher(command, sessions, events, egress);
         core = new ExchangeStateMachine(
             between.apply(new EventFanOut(new EventEncoder(command, events, status), reports)));
-        lookahead = new LogLookahead(core.prefetcher());
+        lookahead = new LogPrefetcher(core.prefetcher());
         ingress = new IngressAdapter(
             command, core, events, reports, new ResultPublisher(command, events, egress), verdicts);
     }
@@ -130,7 +132,7 @@ public final class ExchangeClusteredService implements ClusteredService
             }
             if (CloseReason.TIMEOUT == closeReason && egress.isSending())
             {
-                farewells.onTimeout(cluster, session, timestamp, events.leadershipTermId());
+                closeNotifier.onTimeout(cluster, session, timestamp, events.leadershipTermId());
             }
             status.onCommand(cluster.logPosition());
         }
@@ -201,7 +203,7 @@ public final class ExchangeClusteredService implements ClusteredService
         {
             events.onNewLeadershipTerm(leadershipTermId);
             status.onLeader(leaderMemberId, logSessionId);
-            farewells.onNewTerm(timestamp);
+            closeNotifier.onNewTerm(timestamp);
             armTick(timestamp);
             status.onCommand(logPosition);
         }
@@ -216,13 +218,13 @@ public final class ExchangeClusteredService implements ClusteredService
     {
         try
         {
-            takeSnapshot(SnapshotSink.whileThereIsRoom(
+            takeSnapshot(SnapshotSink.withFreeSpaceCheck(
                 SnapshotSink.of(snapshotPublication, cluster.idleStrategy()), cluster.context().clusterDir()));
         }
-        catch (final SnapshotFailure ex)
+        catch (final SnapshotFailedException ex)
         {
             // Aeron catches the exception, reports the failed snapshot to the consensus module, and continues.
-            status.onSnapshotBrokenOff(snapshotPublication.sessionId());
+            status.onSnapshotAborted(snapshotPublication.sessionId());
             throw ex;
         }
     }
@@ -235,7 +237,7 @@ public final class ExchangeClusteredService implements ClusteredService
             new SnapshotTaker(sink).take(core, events, verdicts);
             status.onSnapshot(events.eventPosition());
         }
-        catch (final SnapshotFailure ex)
+        catch (final SnapshotFailedException ex)
         {
             throw ex;
         }
@@ -258,7 +260,7 @@ public final class ExchangeClusteredService implements ClusteredService
     public int doBackgroundWork(final long nowNs)
     {
         return recording.publish(nowNs) + egress.sendWaiting(events.leadershipTermId()) +
-            farewells.send(cluster, nowNs);
+            closeNotifier.send(cluster, nowNs);
     }
 
     /** Whether events or replies await {@link #doBackgroundWork}. Called on the service thread before it sleeps. */
@@ -274,9 +276,9 @@ public final class ExchangeClusteredService implements ClusteredService
     }
 
     /** Returns the service's current position. Valid only between log entries. */
-    LogMark mark()
+    LogCheckpoint mark()
     {
-        return new LogMark(
+        return new LogCheckpoint(
             cluster.logPosition(), cluster.time(), events.leadershipTermId(), events.eventSeq(),
             events.eventPosition(), events.chainHash());
     }

@@ -73,9 +73,9 @@ final class IngressAdapter
     private final MassCancel cancelMany = new MassCancel();
     private final CancelAllAfter countdown = new CancelAllAfter();
     private final CommandDecoder decoder = new CommandDecoder();
-    private final OrderMessages messages = new OrderMessages();
+    private final OrderCommandDecoder messages = new OrderCommandDecoder();
     private final AccountIngress accounts;
-    private final Attribution attribution;
+    private final AttributionHandler attribution;
     private final Deduplicator deduplicator;
     private final CommandContext command;
     private final ExchangeStateMachine core;
@@ -90,7 +90,7 @@ final class IngressAdapter
         final EventPublisher events,
         final ExecutionReportPublisher reports,
         final ResultPublisher replies,
-        final Verdicts verdicts)
+        final VerdictStore verdicts)
     {
         this.command = command;
         this.core = core;
@@ -99,7 +99,7 @@ final class IngressAdapter
         this.replies = replies;
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts);
         this.accounts = new AccountIngress(core, events, replies, deduplicator);
-        this.attribution = new Attribution(command, events);
+        this.attribution = new AttributionHandler(command, events);
     }
 
     void onMessage(
@@ -118,7 +118,7 @@ final class IngressAdapter
         final RejectCode code = admit(decoded, buffer);
         if (RejectCode.NONE != code)
         {
-            refuse(code);
+            reject(code);
             return;
         }
         command.isForwarded = deduplicator.idempotencyKey().isPresent;
@@ -205,11 +205,11 @@ final class IngressAdapter
     }
 
     /** Sends a reject, except for a settlement acknowledgement, which never gets a reply. */
-    private void refuse(final RejectCode code)
+    private void reject(final RejectCode code)
     {
         if (SettlementAckDecoder.TEMPLATE_ID != decoder.templateId())
         {
-            replies.refuse(code, decoder.accountId(), core.nowNs());
+            replies.reject(code, decoder.accountId(), core.nowNs());
         }
     }
 
@@ -567,7 +567,7 @@ final class IngressAdapter
     {
         if (0 == core.chainId())
         {
-            replies.refuse(RejectCode.NOT_INITIALISED, Quantities.NULL_VALUE, core.nowNs());
+            replies.reject(RejectCode.NOT_INITIALISED, Quantities.NULL_VALUE, core.nowNs());
         }
         else
         {

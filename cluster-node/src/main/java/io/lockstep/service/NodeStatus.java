@@ -23,14 +23,14 @@ public final class NodeStatus
     private final AtomicLong errorCount = new AtomicLong();
     private final AtomicLong differenceCount = new AtomicLong();
     private final AtomicLong failedSnapshotCount = new AtomicLong();
-    private final ChainMarks chainMarks = new ChainMarks();
+    private final ChainHashHistory chainMarks = new ChainHashHistory();
     private final ServiceCounters counters = new ServiceCounters();
     private final AtomicLong newestSnapshotEventPosition = new AtomicLong();
     private volatile boolean isStarted;
     private volatile boolean isMarkWanted;
-    private volatile LogMark mark;
+    private volatile LogCheckpoint mark;
     private volatile Leader leader;
-    private volatile Integer brokenOffSnapshot;
+    private volatile Integer abortedSnapshot;
 
     /**
      * The leader of the latest leadership term that the service has applied.
@@ -100,7 +100,7 @@ public final class NodeStatus
         this.stateHashCount.lazySet(stateHashCount.get() + 1);
     }
 
-    /** Asks the service to publish a {@link LogMark} at its next tick, within about 100 ms. Thread-safe. */
+    /** Asks the service to publish a {@link LogCheckpoint} at its next tick, within about 100 ms. Thread-safe. */
     public void requestMark()
     {
         mark = null;
@@ -112,14 +112,14 @@ public final class NodeStatus
         return isMarkWanted;
     }
 
-    void onMark(final LogMark mark)
+    void onMark(final LogCheckpoint mark)
     {
         isMarkWanted = false;
         this.mark = mark;
     }
 
     /** The requested mark; null until the service has published it. */
-    public LogMark mark()
+    public LogCheckpoint mark()
     {
         return mark;
     }
@@ -141,21 +141,21 @@ public final class NodeStatus
         failedSnapshotCount.incrementAndGet();
     }
 
-    void onSnapshotBrokenOff(final int sessionId)
+    void onSnapshotAborted(final int sessionId)
     {
-        brokenOffSnapshot = sessionId;
+        abortedSnapshot = sessionId;
     }
 
     /** The session id of an aborted, partly recorded snapshot; null if there is none. */
-    public Integer brokenOffSnapshot()
+    public Integer abortedSnapshot()
     {
-        return brokenOffSnapshot;
+        return abortedSnapshot;
     }
 
     /** Called once the aborted snapshot's recording is deleted. */
-    public void onBrokenOffSnapshotDeleted()
+    public void onAbortedSnapshotDeleted()
     {
-        brokenOffSnapshot = null;
+        abortedSnapshot = null;
     }
 
     public long failedSnapshotCount()
@@ -169,7 +169,7 @@ public final class NodeStatus
         differenceCount.lazySet(differenceCount.get() + 1);
     }
 
-    public ChainMarks chainMarks()
+    public ChainHashHistory chainMarks()
     {
         return chainMarks;
     }

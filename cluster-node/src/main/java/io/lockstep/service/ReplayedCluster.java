@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 final class ReplayedCluster implements Cluster
 {
     private final TreeMap<Long, ClientSession> sessions = new TreeMap<>();
-    private final ConsensusState consensus;
+    private final ConsensusModuleState consensus;
     private final IdleStrategy idleStrategy;
     private final ClusteredServiceContainer.Context context;
     private long logPosition;
@@ -35,7 +35,8 @@ final class ReplayedCluster implements Cluster
      * @param consensus receives the service's timers.
      * @param errorHandler receives the error that stops the service.
      */
-    ReplayedCluster(final ConsensusState consensus, final IdleStrategy idleStrategy, final ErrorHandler errorHandler)
+    ReplayedCluster(
+        final ConsensusModuleState consensus, final IdleStrategy idleStrategy, final ErrorHandler errorHandler)
     {
         this.consensus = consensus;
         this.idleStrategy = idleStrategy;

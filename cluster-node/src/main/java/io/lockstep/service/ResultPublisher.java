@@ -58,9 +58,9 @@ final class ResultPublisher
     }
 
     /** Rejects a command that has not reached the core. */
-    void refuse(final RejectCode code, final long accountId, final long clusterTimeNs)
+    void reject(final RejectCode code, final long accountId, final long clusterTimeNs)
     {
-        eventPublisher.countRefusal(code);
+        eventPublisher.countReject(code);
         if (egress.isSending())
         {
             encodeResult(code, accountId, clusterTimeNs, NO_REQUEST_ID);
@@ -105,7 +105,7 @@ final class ResultPublisher
 
     private Verdict decide(final CommandOutcome outcome, final long value)
     {
-        eventPublisher.countRefusal(outcome.code());
+        eventPublisher.countReject(outcome.code());
         final Verdict verdict = command.verdict;
         verdict.code = outcome.code();
         verdict.isDuplicate = outcome.isDuplicate();

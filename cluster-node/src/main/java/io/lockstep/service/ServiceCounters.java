@@ -39,7 +39,7 @@ public final class ServiceCounters
 
     /** Written with plain stores, because this is on every event's path. The end of each command publishes them. */
     private final long[] events = new long[MAX_EVENT_TYPES];
-    private final AtomicLongArray refusals = new AtomicLongArray(RejectCode.values().length);
+    private final AtomicLongArray rejects = new AtomicLongArray(RejectCode.values().length);
     private final AtomicLongArray stocks = new AtomicLongArray(Stock.values().length);
     private final AtomicLong clusterTimeNs = new AtomicLong();
     private final AtomicLong comparedEventSeq = new AtomicLong();
@@ -51,9 +51,9 @@ public final class ServiceCounters
         events[templateId]++;
     }
 
-    void onRefusal(final RejectCode code)
+    void onReject(final RejectCode code)
     {
-        refusals.setOpaque(code.ordinal(), refusals.getPlain(code.ordinal()) + 1);
+        rejects.setOpaque(code.ordinal(), rejects.getPlain(code.ordinal()) + 1);
     }
 
     void stock(final Stock stock, final long size)
@@ -94,9 +94,9 @@ public final class ServiceCounters
     }
 
     /** The number of commands rejected with this code. */
-    public long refusals(final RejectCode code)
+    public long rejects(final RejectCode code)
     {
-        return refusals.getOpaque(code.ordinal());
+        return rejects.getOpaque(code.ordinal());
     }
 
     /** The size at the last tick. */

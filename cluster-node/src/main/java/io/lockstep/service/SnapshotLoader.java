@@ -87,7 +87,7 @@ final class SnapshotLoader implements FragmentHandler
     private boolean hasBegun;
     private boolean hasEnded;
 
-    SnapshotLoader(final ExchangeStateMachine core, final EventPublisher events, final Verdicts verdicts)
+    SnapshotLoader(final ExchangeStateMachine core, final EventPublisher events, final VerdictStore verdicts)
     {
         this.verdictLogs = verdicts.logs();
         this.restore = core.restore();

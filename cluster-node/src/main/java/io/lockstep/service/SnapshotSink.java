@@ -13,7 +13,7 @@ interface SnapshotSink
     /** Disk space that a snapshot leaves free for the log. */
     long RESERVED_BYTES = 128L * 1024 * 1024;
     /** Bytes written between free-space checks. */
-    int LOOK_BYTES = 1024 * 1024;
+    int CHECK_INTERVAL_BYTES = 1024 * 1024;
 
     /**
      * Claims space for the next record, which the caller must fill and commit. Blocks without a timeout, because Aeron
@@ -23,22 +23,25 @@ interface SnapshotSink
      */
     void claim(int length, BufferClaim claim);
 
-    /** Wraps a sink so that it throws {@link SnapshotFailure} when the disk that holds the folder runs low on space. */
-    static SnapshotSink whileThereIsRoom(final SnapshotSink sink, final File folder)
+    /**
+     * Wraps a sink so that it throws {@link SnapshotFailedException} when the disk that holds the folder runs low on
+     * space.
+     */
+    static SnapshotSink withFreeSpaceCheck(final SnapshotSink sink, final File folder)
     {
-        final long[] lookAfter = {0};
+        final long[] bytesUntilCheck = {0};
         return (length, claim) ->
         {
-            lookAfter[0] -= length;
-            if (lookAfter[0] < 0)
+            bytesUntilCheck[0] -= length;
+            if (bytesUntilCheck[0] < 0)
             {
                 final long free = folder.getUsableSpace();
                 if (free < RESERVED_BYTES)
                 {
-                    throw new SnapshotFailure(
+                    throw new SnapshotFailedException(
                         "the disk has only " + (free >> 20) + " MB left, reserved for the log: " + folder);
                 }
-                lookAfter[0] = LOOK_BYTES;
+                bytesUntilCheck[0] = CHECK_INTERVAL_BYTES;
             }
             sink.claim(length, claim);
         };
@@ -55,7 +58,7 @@ interface SnapshotSink
             {
                 if (Publication.BACK_PRESSURED != position && Publication.ADMIN_ACTION != position)
                 {
-                    throw new SnapshotFailure(
+                    throw new SnapshotFailedException(
                         "the snapshot is no longer recorded: " + Publication.errorString(position));
                 }
                 idleStrategy.idle();

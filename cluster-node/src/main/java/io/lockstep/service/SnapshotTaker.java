@@ -79,7 +79,7 @@ final class SnapshotTaker implements StateVisitor
         this.sink = sink;
     }
 
-    void take(final ExchangeStateMachine core, final EventPublisher events, final Verdicts verdicts)
+    void take(final ExchangeStateMachine core, final EventPublisher events, final VerdictStore verdicts)
     {
         claim(SnapshotBeginEncoder.BLOCK_LENGTH);
         snapshotBegin.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
@@ -109,7 +109,7 @@ final class SnapshotTaker implements StateVisitor
             claim.commit();
         }
         core.visit(this);
-        if (core.featureLevel() >= Verdicts.FEATURE_LEVEL)
+        if (core.featureLevel() >= VerdictStore.FEATURE_LEVEL)
         {
             verdicts.logs().forEach(this::take);
         }

@@ -33,7 +33,7 @@ class NodeContextsTest
         properties.setProperty("cluster.members", "127.0.0.1:20000");
         properties.setProperty("data.dir", dir.toString());
         properties.setProperty("principals.file", principals.toString());
-        return new NodeContexts(NodeConfiguration.of(properties), Principals.read(principals), new AgentWatch(),
+        return new NodeContexts(NodeConfiguration.of(properties), Principals.read(principals), new AgentThreadTracker(),
             (error) -> {}, () -> {});
     }
 

@@ -98,7 +98,7 @@ class NodeProcessTest
         try (TestCluster cluster = TestCluster.prepare(1))
         {
             final Properties properties = cluster.properties(0);
-            Exclusion.begin(Files.createDirectories(Path.of(properties.getProperty("data.dir"))));
+            QuarantineMarker.begin(Files.createDirectories(Path.of(properties.getProperty("data.dir"))));
             launch(write(properties).toString());
             assertEquals(2, exitCode());
             assertTrue(output().contains("events diverged from the majority"), output());

@@ -6,7 +6,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
-import io.lockstep.service.LogMark;
+import io.lockstep.service.LogCheckpoint;
 import io.lockstep.service.RandomCommands;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
@@ -88,14 +88,14 @@ class SnapshotProcessTest
     }
 
     /** Where the service was when it took a snapshot. */
-    private static LogMark markOf(final RecordingLog.Entry snapshot, final List<byte[]> frames)
+    private static LogCheckpoint markOf(final RecordingLog.Entry snapshot, final List<byte[]> frames)
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final UnsafeBuffer first = new UnsafeBuffer(frames.stream()
             .filter((frame) -> SnapshotBeginDecoder.SCHEMA_ID == header.wrap(new UnsafeBuffer(frame), 0).schemaId())
             .findFirst().orElseThrow());
         final SnapshotBeginDecoder begin = new SnapshotBeginDecoder().wrapAndApplyHeader(first, 0, header);
-        return new LogMark(snapshot.logPosition, snapshot.timestamp, snapshot.leadershipTermId,
+        return new LogCheckpoint(snapshot.logPosition, snapshot.timestamp, snapshot.leadershipTermId,
             begin.eventSeq(), begin.eventPosition(), begin.chainHash());
     }
 
@@ -110,21 +110,23 @@ class SnapshotProcessTest
             final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
             for (int round = 0; round < 3; round++)
             {
-                final SnapshotJob older = SnapshotJob.of(configuration, clusterDir, new LogMark(0, 0, 0, 0, 0, 0));
+                final SnapshotJob older =
+                    SnapshotJob.of(configuration, clusterDir, new LogCheckpoint(0, 0, 0, 0, 0, 0));
                 assertEquals(round > 0, older.hasOlderSnapshot());
                 commands.send(client, COMMANDS);
                 final RecordingLog.Entry taken = takeSnapshot();
                 final List<byte[]> service = frames(taken.recordingId);
                 assertTrue(service.size() > COMMANDS / 10, service.size() + " records");
 
-                final LogMark mark = markOf(taken, service);
+                final LogCheckpoint mark = markOf(taken, service);
                 final List<Long> made = new ArrayList<>();
                 SnapshotProcess.make(jobTo(older, mark), made::add);
                 assertArrayEquals(frames(newest(ConsensusModule.Configuration.SERVICE_ID).recordingId).toArray(),
                     frames(made.get(0)).toArray(), "consensus module, seed " + seed);
                 assertArrayEquals(service.toArray(), frames(made.get(1)).toArray(), "service, seed " + seed);
 
-                final LogMark other = new LogMark(mark.logPosition(), mark.timeNs(), mark.leadershipTermId(),
+                final LogCheckpoint other =
+                    new LogCheckpoint(mark.logPosition(), mark.timeNs(), mark.leadershipTermId(),
                     mark.eventSeq(), mark.eventPosition(), mark.chainHash() + 1);
                 assertThrows(RuntimeException.class, () -> SnapshotProcess.make(jobTo(older, other), made::add));
                 assertEquals(2, made.size(), "nothing is recorded when the node came to another state");
@@ -132,7 +134,7 @@ class SnapshotProcessTest
         }
     }
 
-    private static SnapshotJob jobTo(final SnapshotJob older, final LogMark mark)
+    private static SnapshotJob jobTo(final SnapshotJob older, final LogCheckpoint mark)
     {
         return new SnapshotJob(
             older.aeronDirectoryName(), older.principalsFile(), older.clusterDir(), older.logRecordingId(),

@@ -63,10 +63,10 @@ class StartGateTest
         return start(configuration, Long.MAX_VALUE);
     }
 
-    private CompletableFuture<Boolean> start(final NodeConfiguration configuration, final long patienceNs)
+    private CompletableFuture<Boolean> start(final NodeConfiguration configuration, final long timeoutNs)
     {
         return CompletableFuture.supplyAsync(() ->
-            StartGate.pass(configuration, patienceNs, isStopping::get), (task) -> new Thread(task, "gate").start());
+            StartGate.pass(configuration, timeoutNs, isStopping::get), (task) -> new Thread(task, "gate").start());
     }
 
     private static void giveLog(final NodeConfiguration configuration) throws IOException

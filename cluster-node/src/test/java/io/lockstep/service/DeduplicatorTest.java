@@ -45,7 +45,7 @@ class DeduplicatorTest
     private static final long SELLER = 1001;
     private static final long PRICE = 5_000_000;
 
-    private ServiceFixture service = new ServiceFixture(new Verdicts(CAPACITY)).startEmpty().setUp();
+    private ServiceFixture service = new ServiceFixture(new VerdictStore(CAPACITY)).startEmpty().setUp();
     private long correlationId = 100;
 
     @Test
@@ -80,7 +80,7 @@ class DeduplicatorTest
     @Test
     void shouldCallTheCopyOfAForgottenOrderStale()
     {
-        service = new ServiceFixture(new Verdicts(4 * ExchangeLimits.MAX_CLOSED_ORDERS)).startEmpty().setUp();
+        service = new ServiceFixture(new VerdictStore(4 * ExchangeLimits.MAX_CLOSED_ORDERS)).startEmpty().setUp();
         final byte[] order = sell("x");
         send(order);
         send(cancel("x"));
@@ -100,7 +100,7 @@ class DeduplicatorTest
     {
         service = new ServiceFixture().startEmpty();
         service.send(service.genesisAtFirstLevel());
-        service.send(service.setFeatureLevel(Verdicts.FEATURE_LEVEL - 1));
+        service.send(service.setFeatureLevel(VerdictStore.FEATURE_LEVEL - 1));
         service.send(service.createAsset(1, "BTC"));
         service.send(service.createAccount(BUYER));
         final byte[] withdrawal = withdraw("w");
@@ -120,7 +120,7 @@ class DeduplicatorTest
 
         assertEquals("copy INSTRUMENT_NOT_TRADING duplicate", sendCopy(order));
         assertEquals("x", result().requestId());
-        service.tick(Verdicts.RETENTION_NS + 1);
+        service.tick(VerdictStore.RETENTION_NS + 1);
         assertEquals("STALE_REQUEST", send(order));
         assertEquals("NEW #1", send(sell("x")), "a new request with the same id");
     }
@@ -303,10 +303,11 @@ class DeduplicatorTest
         {
             final byte[] message = new byte[command.sendTo(wire)];
             wire.buffer.getBytes(0, message);
-            final byte[] sent = 0 == message.length || service.core.featureLevel() < Verdicts.FEATURE_LEVEL ||
+            final byte[] sent = 0 == message.length || service.core.featureLevel() < VerdictStore.FEATURE_LEVEL ||
                 random.nextBoolean() ? message : keyed(++correlationId, message);
             final RejectCode code = apply(sent, command.timestampNs());
-            recent.removeIf((old) -> old.timeNs < service.core.nowNs() - Verdicts.RETENTION_NS || recent.size() > 300);
+            recent.removeIf(
+                (old) -> old.timeNs < service.core.nowNs() - VerdictStore.RETENTION_NS || recent.size() > 300);
             // The workload has copies of its own, whose verdicts may be about to expire.
             if (hasIdentity(message) && RejectCode.NOT_INITIALISED != code &&
                 CopyReportDecoder.TEMPLATE_ID != templateId(service.egress.replies.get(0)))
@@ -360,7 +361,7 @@ class DeduplicatorTest
 
     private void restart()
     {
-        final ServiceFixture next = new ServiceFixture(new Verdicts(CAPACITY));
+        final ServiceFixture next = new ServiceFixture(new VerdictStore(CAPACITY));
         final List<UnsafeBuffer> records = new ArrayList<>();
         new SnapshotTaker((length, claim) ->
         {

@@ -72,7 +72,7 @@ class EgressTest
             send(0);
             kept++;
         }
-        assertEquals(WaitingReplies.MAX_BYTES / REPLY_BYTES, kept, "replies until the session was closed");
+        assertEquals(ReplyBacklog.MAX_BYTES / REPLY_BYTES, kept, "replies until the session was closed");
         assertEquals(1, status.droppedReplyCount());
         send(0);
         assertEquals(1, closeCount, "closed once");

@@ -25,7 +25,7 @@ class NodeStatusTest
     @Test
     void shouldMarkWhereTheServiceIsOncePerRequest()
     {
-        final LogMark mark = new LogMark(64, 1, 0, 5, 320, 7);
+        final LogCheckpoint mark = new LogCheckpoint(64, 1, 0, 5, 320, 7);
         assertEquals(false, status.isMarkWanted());
         status.requestMark();
         assertEquals(true, status.isMarkWanted());

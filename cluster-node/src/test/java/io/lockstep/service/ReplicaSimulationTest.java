@@ -202,7 +202,7 @@ class ReplicaSimulationTest
         {
             term.buffer.putByte(random.nextInt(term.buffer.capacity()), (byte)random.nextInt());
         }
-        new LogLookahead(replica.service().core.prefetcher()).show(term.buffer, 0);
+        new LogPrefetcher(replica.service().core.prefetcher()).prefetch(term.buffer, 0);
     }
 
     private void compareSnapshots(final Replica replica, final String where)

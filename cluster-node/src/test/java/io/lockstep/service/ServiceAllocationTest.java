@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-import java.nio.ByteBuffer;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -82,7 +82,7 @@ class ServiceAllocationTest
         new EventFanOut(new EventEncoder(command, events, fixture.status), reports));
     private final IngressAdapter ingress =
         new IngressAdapter(
-            command, core, events, reports, new ResultPublisher(command, events, egress), new Verdicts());
+            command, core, events, reports, new ResultPublisher(command, events, egress), new VerdictStore());
     private long sequence;
 
     private void send(final int length)

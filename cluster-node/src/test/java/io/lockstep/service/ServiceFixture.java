@@ -27,8 +27,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteBuffer;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,7 +47,7 @@ final class ServiceFixture
     final EventPublisher events = new EventPublisher(command, status);
     final KeptEgress egress = new KeptEgress(status);
     final KeptEvents channel = new KeptEvents();
-    final Verdicts verdicts;
+    final VerdictStore verdicts;
     final ExchangeStateMachine core;
     final IngressAdapter ingress;
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -62,10 +62,10 @@ final class ServiceFixture
 
     ServiceFixture()
     {
-        this(new Verdicts());
+        this(new VerdictStore());
     }
 
-    ServiceFixture(final Verdicts verdicts)
+    ServiceFixture(final VerdictStore verdicts)
     {
         this.verdicts = verdicts;
         final ExecutionReportPublisher reports = new ExecutionReportPublisher(command, sessions, events, egress);

@@ -143,7 +143,7 @@ class SnapshotWithoutRoomTest
                 assertFalse(cluster.node(i).hasFailed(), "failure of node " + i);
                 assertEquals(0, cluster.node(i).snapshotCount(), "snapshots of node " + i);
             }
-            Await.until("nothing is left of the snapshot", () -> null == cluster.node(0).status().brokenOffSnapshot());
+            Await.until("nothing is left of the snapshot", () -> null == cluster.node(0).status().abortedSnapshot());
             assertEquals(fileCount, snapshotFiles(disk, 0));
 
             Files.delete(disk.resolve("filler"));

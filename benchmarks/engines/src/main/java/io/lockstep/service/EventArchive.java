@@ -17,7 +17,7 @@ import java.nio.file.Path;
 
 /**
  * Records events as a node with the {@code durable} profile does, without the node: an Aeron archive writes each block
- * with a CRC, and an {@link EventDisk} fsyncs the files. Single-threaded.
+ * with a CRC, and an {@link EventFsyncWorker} fsyncs the files. Single-threaded.
  */
 final class EventArchive implements AutoCloseable
 {
@@ -26,7 +26,7 @@ final class EventArchive implements AutoCloseable
 
     private final ArchivingMediaDriver driver;
     private final Aeron aeron;
-    private final EventDisk disk;
+    private final EventFsyncWorker disk;
     private final EventRecording recording;
 
     /** The folder must be new or empty. */
@@ -52,7 +52,8 @@ final class EventArchive implements AutoCloseable
                 .termBufferSparseFile(true),
             archive);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
-        disk = new EventDisk(folder, archive::fileSyncLevel, FORCE_DATA, Thread::new, LangUtil::rethrowUnchecked);
+        disk =
+            new EventFsyncWorker(folder, archive::fileSyncLevel, FORCE_DATA, Thread::new, LangUtil::rethrowUnchecked);
         recording = new EventRecording(
             aeron,
             new AeronArchive.Context().aeron(aeron).controlRequestChannel(LOCAL).controlResponseChannel(LOCAL),

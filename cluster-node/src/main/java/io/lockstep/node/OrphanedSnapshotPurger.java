@@ -1,0 +1,55 @@
+package io.lockstep.node;
+
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Purges snapshot recordings that are missing from the recording log because the node stopped before appending them.
+ */
+final class OrphanedSnapshotPurger
+{
+    private static final Set<Integer> STREAM_IDS = Set.of(
+        ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT,
+        ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
+
+    private OrphanedSnapshotPurger()
+    {
+    }
+
+    /** Call this while the archive runs and before the consensus module starts. */
+    static void purge(final NodeContexts contexts)
+    {
+        if (!new File(contexts.clusterDir(), RecordingLog.RECORDING_LOG_FILE_NAME).exists())
+        {
+            return;
+        }
+        final Set<Long> known;
+        try (RecordingLog recordingLog = new RecordingLog(contexts.clusterDir(), false))
+        {
+            known = recordingLog.entries().stream().map((entry) -> entry.recordingId).collect(Collectors.toSet());
+        }
+        try (AeronArchive archive = AeronArchive.connect(contexts.localArchive()))
+        {
+            final List<Long> orphans = new ArrayList<>();
+            archive.listRecordings(0, Integer.MAX_VALUE, (controlSessionId, correlationId, recordingId, startTimestamp,
+                stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength,
+                mtuLength, sessionId, streamId, strippedChannel, originalChannel, sourceIdentity) ->
+            {
+                if (STREAM_IDS.contains(streamId) && strippedChannel.contains("alias=snapshot") &&
+                    !known.contains(recordingId))
+                {
+                    orphans.add(recordingId);
+                }
+            });
+            orphans.forEach(archive::purgeRecording);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.lockstep.node;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A stateless HTTP client for the status server of another node. */
+final class PeerHttpClient
+{
+    private static final int TIMEOUT_MS = 1_000;
+
+    private PeerHttpClient()
+    {
+    }
+
+    /** Returns the body of a {@link StatusServer} page; empty if the node does not answer or has no such page. */
+    static String get(final NodeConfiguration.Member member, final String path)
+    {
+        try (InputStream body = open(member, path))
+        {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        catch (final IOException ex)
+        {
+            NodeLog.LOG.debug("no answer from {}{}", member.httpEndpoint(), path, ex);
+            return "";
+        }
+    }
+
+    /** Opens a page for streaming. */
+    static InputStream open(final NodeConfiguration.Member member, final String path) throws IOException
+    {
+        return open(member, path, TIMEOUT_MS);
+    }
+
+    static InputStream open(final NodeConfiguration.Member member, final String path, final int readTimeoutMs)
+        throws IOException
+    {
+        final HttpURLConnection connection =
+            (HttpURLConnection)URI.create("http://" + member.httpEndpoint() + path).toURL().openConnection();
+        connection.setConnectTimeout(TIMEOUT_MS);
+        connection.setReadTimeout(readTimeoutMs);
+        return connection.getInputStream();
+    }
+
+    /** Encodes a map for another node, one key and value per line. */
+    static String text(final Map<Long, Long> numbers)
+    {
+        final StringBuilder text = new StringBuilder();
+        numbers.forEach((key, value) -> text.append(key).append(' ').append(value).append('\n'));
+        return text.toString();
+    }
+
+    static Map<Long, Long> numbers(final String text)
+    {
+        final Map<Long, Long> numbers = new TreeMap<>();
+        text.lines().map((line) -> line.split(" ")).forEach((line) ->
+            numbers.put(Long.valueOf(line[0]), Long.valueOf(line[1])));
+        return numbers;
+    }
+}

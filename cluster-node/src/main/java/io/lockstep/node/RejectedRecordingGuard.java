@@ -1,0 +1,66 @@
+package io.lockstep.node;
+
+import io.lockstep.service.SnapshotFailedException;
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Aborts the service's wait for a snapshot recording that the archive has rejected. Aeron reports the rejection but
+ * keeps waiting for the recording's counter, forever if it missed the counter's short life. On the leader that would
+ * stall all trading. Confined to the service thread.
+ */
+final class RejectedRecordingGuard
+{
+    /** Aeron usually ends the wait itself, well within this time. */
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final LongSupplier monotonicNs;
+    private boolean isRejected;
+    private long rejectedAtNs;
+
+    RejectedRecordingGuard(final LongSupplier monotonicNs)
+    {
+        this.monotonicNs = monotonicNs;
+    }
+
+    void onRejected()
+    {
+        isRejected = true;
+        rejectedAtNs = monotonicNs.getAsLong();
+    }
+
+    /** Wraps the service's idle strategy so that it throws once the wait has timed out. */
+    IdleStrategy runWith(final IdleStrategy idleStrategy)
+    {
+        return new IdleStrategy()
+        {
+            /** Called between duty cycles, so no wait is in progress. */
+            @Override
+            public void idle(final int workCount)
+            {
+                isRejected = false;
+                idleStrategy.idle(workCount);
+            }
+
+            /** Called while Aeron waits within a duty cycle. */
+            @Override
+            public void idle()
+            {
+                if (isRejected && monotonicNs.getAsLong() - rejectedAtNs > TIMEOUT_NS)
+                {
+                    isRejected = false;
+                    throw new SnapshotFailedException("the archive rejected the snapshot's recording");
+                }
+                idleStrategy.idle();
+            }
+
+            @Override
+            public void reset()
+            {
+                idleStrategy.reset();
+            }
+        };
+    }
+}

@@ -1,0 +1,71 @@
+package io.lockstep.node;
+
+import io.aeron.cluster.service.ClusterClock;
+
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * A wall clock that never steps. It advances with the monotonic clock and slews towards the system clock by at most a
+ * tenth of the elapsed time. A step of the system clock would otherwise expire all timeouts at once, closing sessions
+ * and cancelling their orders. Thread-safe.
+ */
+final class SlewedClock implements ClusterClock
+{
+    /** Shared by all nodes in this process. */
+    static final SlewedClock INSTANCE = new SlewedClock(SlewedClock::systemNs, System::nanoTime);
+
+    private static final int SLEW = 10;
+    private static final long SLEW_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final LongSupplier systemNs;
+    private final LongSupplier monotonicNs;
+    private volatile long slewedAtNs;
+    private volatile long offsetNs;
+
+    /** @param systemNs the wall clock, which may step. */
+    SlewedClock(final LongSupplier systemNs, final LongSupplier monotonicNs)
+    {
+        this.systemNs = systemNs;
+        this.monotonicNs = monotonicNs;
+        slewedAtNs = monotonicNs.getAsLong();
+        offsetNs = systemNs.getAsLong() - slewedAtNs;
+    }
+
+    private static long systemNs()
+    {
+        final Instant now = Instant.now();
+        return TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano();
+    }
+
+    @Override
+    public long time()
+    {
+        final long nowNs = monotonicNs.getAsLong();
+        if (nowNs - slewedAtNs >= SLEW_INTERVAL_NS)
+        {
+            slew(nowNs);
+        }
+        return nowNs + offsetNs;
+    }
+
+    private synchronized void slew(final long nowNs)
+    {
+        final long limitNs = Math.max(0, nowNs - slewedAtNs) / SLEW;
+        offsetNs += Math.max(-limitNs, Math.min(limitNs, systemNs.getAsLong() - nowNs - offsetNs));
+        slewedAtNs = Math.max(slewedAtNs, nowNs);
+    }
+
+    @Override
+    public TimeUnit timeUnit()
+    {
+        return TimeUnit.NANOSECONDS;
+    }
+
+    /** The time in epoch milliseconds, for Aeron's other timeouts. */
+    long timeMs()
+    {
+        return TimeUnit.NANOSECONDS.toMillis(time());
+    }
+}

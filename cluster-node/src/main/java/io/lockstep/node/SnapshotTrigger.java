@@ -1,0 +1,33 @@
+package io.lockstep.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Lets an operator trigger a snapshot by creating the file {@code take-snapshot} in the data directory. File
+ * permissions control access, so no port is needed.
+ */
+final class SnapshotTrigger
+{
+    private final Path file;
+
+    SnapshotTrigger(final Path dataDir)
+    {
+        file = dataDir.resolve("take-snapshot");
+    }
+
+    /** Deletes the trigger file and returns whether it existed. */
+    boolean take()
+    {
+        try
+        {
+            return Files.deleteIfExists(file);
+        }
+        catch (final IOException ex)
+        {
+            NodeLog.LOG.warn("ignoring the snapshot trigger {}, which cannot be deleted: {}", file, ex.toString());
+            return false;
+        }
+    }
+}

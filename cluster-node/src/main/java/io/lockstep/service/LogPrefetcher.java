@@ -1,0 +1,148 @@
+package io.lockstep.service;
+
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.Header;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.core.CommandPrefetcher;
+import io.lockstep.core.command.MoveOrder;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
+import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
+import io.lockstep.sbe.client.CancelOrderDecoder;
+import io.lockstep.sbe.client.MoveOrderDecoder;
+import io.lockstep.sbe.client.NewOrderAgainDecoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/**
+ * Peeks at the next commands in the log buffer, so that the core can prefetch their data. On a busy or catching-up node
+ * they already follow the current message in memory.
+ * <p>
+ * These commands may be uncommitted, partly written or left over from an older term. They only feed
+ * {@link CommandPrefetcher}, so no state or event depends on them. All reads stay within the buffer.
+ */
+final class LogPrefetcher
+{
+    private static final int MESSAGE_OFFSET = DataHeaderFlyweight.HEADER_LENGTH + AeronCluster.SESSION_HEADER_LENGTH;
+
+    private final CommandDecoder decoder = new CommandDecoder();
+    private final OrderCommandDecoder messages = new OrderCommandDecoder();
+    private final CommandPrefetcher lookahead;
+    private long prefetchedPosition;
+
+    LogPrefetcher(final CommandPrefetcher lookahead)
+    {
+        this.lookahead = lookahead;
+    }
+
+    /** Call this before applying a message. */
+    void onMessage(final DirectBuffer buffer, final Header header)
+    {
+        final long position = header.position();
+        // A fragmented message is reassembled in another buffer, where no further commands follow.
+        if (position > prefetchedPosition && header.buffer() == buffer && lookahead.isWorthwhile())
+        {
+            prefetchedPosition = position + prefetch(buffer, header.offset());
+        }
+    }
+
+    /** The log position up to which commands have been prefetched. */
+    long prefetchedPosition()
+    {
+        return prefetchedPosition;
+    }
+
+    /**
+     * Prefetches for the command at this offset and those after it. Does nothing if no second frame follows.
+     *
+     * @param buffer a term buffer of the log.
+     * @return the length in bytes of the prefetched frames after the first.
+     */
+    int prefetch(final DirectBuffer buffer, final int offset)
+    {
+        final int firstLength = frameLength(buffer, offset);
+        final int next = offset + BitUtil.align(firstLength, FrameDescriptor.FRAME_ALIGNMENT);
+        if (0 == firstLength || 0 == frameLength(buffer, next))
+        {
+            return 0;
+        }
+        int at = offset;
+        for (int i = 0; i < CommandPrefetcher.MAX_COMMANDS; i++)
+        {
+            // Read the length only once. It may change at any time, and the checked value must be the used one.
+            final int length = frameLength(buffer, at);
+            if (0 == length)
+            {
+                break;
+            }
+            if (isCommand(buffer, at, length))
+            {
+                prefetchCommand(buffer, decoder.body());
+            }
+            at += BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT);
+        }
+        lookahead.read();
+        return at - next;
+    }
+
+    /** Length of the frame at this offset, or 0 when there is no complete frame. */
+    private static int frameLength(final DirectBuffer buffer, final int offset)
+    {
+        final int room = buffer.capacity() - offset;
+        if (room < DataHeaderFlyweight.HEADER_LENGTH)
+        {
+            return 0;
+        }
+        final int length = buffer.getInt(offset, LITTLE_ENDIAN);
+        return length < DataHeaderFlyweight.HEADER_LENGTH || length > room ? 0 : length;
+    }
+
+    /** Whether the frame holds a valid client command. */
+    private boolean isCommand(final DirectBuffer buffer, final int offset, final int frameLength)
+    {
+        return frameLength >= MESSAGE_OFFSET && SessionMessageHeaderDecoder.TEMPLATE_ID == buffer.getShort(
+            offset + DataHeaderFlyweight.HEADER_LENGTH + MessageHeaderDecoder.templateIdEncodingOffset(),
+            LITTLE_ENDIAN) &&
+            RejectCode.NONE == decoder.wrap(buffer, offset + MESSAGE_OFFSET, frameLength - MESSAGE_OFFSET) &&
+            (CommandKind.IDEMPOTENT_COMMAND != decoder.kind() || RejectCode.NONE == decoder.unwrap(buffer));
+    }
+
+    private void prefetchCommand(final DirectBuffer buffer, final int body)
+    {
+        switch (decoder.templateId())
+        {
+            case NewOrderDecoder.TEMPLATE_ID:
+            case NewOrderAgainDecoder.TEMPLATE_ID:
+                lookahead.onNewOrder(messages.newOrder(decoder, buffer, body));
+                break;
+
+            case CancelOrderDecoder.TEMPLATE_ID:
+                lookahead.onChange(messages.cancelOrder(decoder, buffer, body));
+                break;
+
+            case AmendOrderQuantityDecoder.TEMPLATE_ID:
+            case AmendAndRenameOrderDecoder.TEMPLATE_ID:
+                lookahead.onChange(messages.amendOrder(decoder, buffer, body).target);
+                break;
+
+            case MoveOrderDecoder.TEMPLATE_ID:
+                final MoveOrder move = messages.moveOrder(decoder, buffer, body);
+                lookahead.onMove(move.target, move.price);
+                break;
+
+            case ReplaceOrderDecoder.TEMPLATE_ID:
+                lookahead.onReplace(messages.replaceOrder(decoder, buffer, body));
+                break;
+
+            default:
+                break;
+        }
+    }
+}

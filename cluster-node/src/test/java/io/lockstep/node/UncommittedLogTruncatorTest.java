@@ -1,0 +1,93 @@
+package io.lockstep.node;
+
+import io.aeron.archive.Archive;
+import io.aeron.driver.MediaDriver;
+import io.lockstep.sbe.client.StateHashReportDecoder;
+import io.lockstep.testing.TestClient;
+import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestTrading;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.time.Duration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * A leader that crashed with commands which nobody else has comes back without them, before it counts in a quorum.
+ */
+@Tag("system")
+@Timeout(90)
+class UncommittedLogTruncatorTest
+{
+    private static final int NODES = 3;
+    private static final int MESSAGE_BYTES = 10_000;
+    private static final int MESSAGES = 50;
+
+    @Test
+    void shouldCutWhatWasNeverAcknowledged()
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            // A leader without followers takes commands until then.
+            cluster.leaderTimeout(Duration.ofMinutes(1));
+            for (int i = 0; i < NODES; i++)
+            {
+                cluster.start(i);
+            }
+            final int leader = cluster.awaitReady();
+            final NodeConfiguration configuration = cluster.node(leader).configuration();
+            final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
+            new TestTrading(client).setUp();
+            for (int i = 1; i < NODES; i++)
+            {
+                cluster.kill((leader + i) % NODES);
+            }
+            for (int i = 0; i < MESSAGES; i++)
+            {
+                client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES);
+            }
+            cluster.kill(leader);
+            cluster.leaderTimeout(Duration.ofSeconds(1));
+            for (int i = 1; i < NODES; i++)
+            {
+                cluster.start((leader + i) % NODES);
+            }
+            cluster.awaitReady();
+
+            assertTrue(truncate(configuration) > MESSAGE_BYTES, "the leader alone had recorded what was sent last");
+            assertEquals(0, truncate(configuration), "nothing is left of it");
+
+            cluster.start(leader);
+            cluster.awaitReady();
+            final StateHashReportDecoder report = TestClient.stateHashReport(
+                new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).stateHash());
+            cluster.awaitEvent(report.eventSeq());
+            assertEquals(report.stateHash(), cluster.node(leader).status().stateHash());
+        }
+    }
+
+    /** What a node does when it starts, between its archive and its consensus module. */
+    private static long truncate(final NodeConfiguration configuration)
+    {
+        final NodeContexts contexts = new NodeContexts(configuration, Principals.read(configuration.principalsFile()),
+            new AgentThreadTracker(), Throwable::printStackTrace, () ->
+            {
+            });
+        final MediaDriver mediaDriver = MediaDriver.launch(contexts.mediaDriver());
+        final Archive archive = Archive.launch(contexts.archive());
+        try
+        {
+            return UncommittedLogTruncator.truncate(configuration, contexts);
+        }
+        finally
+        {
+            CloseHelper.quietCloseAll(archive, mediaDriver);
+        }
+    }
+}
