@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 final class AbortedSnapshotPurger
 {
     private final NodeStatus status;
-    private final Supplier<AeronArchive.Context> archiveContext;
+    private final Supplier<AeronArchive> archiveConnector;
 
-    /** @param archiveContext connects to the node's own archive. */
-    AbortedSnapshotPurger(final NodeStatus status, final Supplier<AeronArchive.Context> archiveContext)
+    /** @param archiveConnector connects to the node's own archive. */
+    AbortedSnapshotPurger(final NodeStatus status, final Supplier<AeronArchive> archiveConnector)
     {
         this.status = status;
-        this.archiveContext = archiveContext;
+        this.archiveConnector = archiveConnector;
     }
 
     void purge()
@@ -27,7 +27,7 @@ final class AbortedSnapshotPurger
         {
             return;
         }
-        try (AeronArchive archive = AeronArchive.connect(archiveContext.get()))
+        try (AeronArchive archive = archiveConnector.get())
         {
             // Session ids repeat after a restart. The newest matching recording is the aborted one.
             final long[] newest = {Aeron.NULL_VALUE};

@@ -1,13 +1,12 @@
 package io.lockstep.node;
 
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.RecordingLog;
-import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.lockstep.service.EventFsyncWorker;
 import io.lockstep.service.LogCheckpoint;
 import io.lockstep.service.NodeStatus;
 import io.lockstep.service.SnapshotFailedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,9 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /**
- * Runs a {@link SnapshotProcess} to take this node's next snapshot, and appends the snapshot to Aeron's recording log
+ * Runs a child process to take this node's next snapshot, and appends the snapshot to Aeron's recording log
  * once it is complete and matches the node's own state. A crash before that leaves the older snapshots and the log
  * intact.
  * <p>
@@ -28,39 +28,47 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class BackgroundSnapshot implements AutoCloseable
 {
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundSnapshot.class);
     private static final long MARK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /**
      * Starts the process at low priority: commands come first, but a busy machine does not starve the snapshot. With
      * setsid, if it is installed, the priority also applies relative to other nodes on the machine.
      */
     private static final String AT_LOW_PRIORITY =
-        "exec $(command -v setsid) nice -n " + SnapshotProcess.NICENESS + " \"$@\"";
+        "exec $(command -v setsid) nice -n " + SnapshotJob.NICENESS + " \"$@\"";
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final NodeConfiguration configuration;
-    private final NodeContexts contexts;
+    private final String mainClass;
+    private final Function<LogCheckpoint, SnapshotJob> jobs;
+    private final StorageContext storage;
     private final NodeStatus status;
     private final EventFsyncWorker eventDisk;
-    private final ConsensusModule.Context consensusModule;
+    private final SnapshotRegistrar registrar;
     private final Runnable onFailure;
     private Thread thread;
     private Process process;
     private boolean isClosed;
 
-    /** @param onFailure called after a failure that a cluster-wide snapshot, which pauses trading, could avoid. */
+    /**
+     * @param mainClass the name of the child process's main class, which executes a {@link SnapshotJob}.
+     * @param jobs creates the job for a snapshot at the given checkpoint.
+     * @param onFailure called after a failure that a cluster-wide snapshot, which pauses trading, could avoid.
+     */
     BackgroundSnapshot(
-        final NodeConfiguration configuration,
-        final NodeContexts contexts,
+        final String mainClass,
+        final Function<LogCheckpoint, SnapshotJob> jobs,
+        final StorageContext storage,
         final NodeStatus status,
         final EventFsyncWorker eventDisk,
-        final ConsensusModule.Context consensusModule,
+        final SnapshotRegistrar registrar,
         final Runnable onFailure)
     {
-        this.configuration = configuration;
-        this.contexts = contexts;
+        this.mainClass = mainClass;
+        this.jobs = jobs;
+        this.storage = storage;
         this.status = status;
         this.eventDisk = eventDisk;
-        this.consensusModule = consensusModule;
+        this.registrar = registrar;
         this.onFailure = onFailure;
     }
 
@@ -83,10 +91,13 @@ final class BackgroundSnapshot implements AutoCloseable
         {
             FreeMemoryCheck.requireRoomForACopy();
             final LogCheckpoint mark = awaitMark();
-            final List<Long> recordings = make(SnapshotJob.of(configuration, contexts.clusterDir(), mark));
+            final List<Long> recordings = make(jobs.apply(mark));
             awaitSyncedEvents(mark.eventPosition());
-            enter(mark, recordings.get(0), recordings.get(1));
-            NodeLog.LOG.info("background snapshot taken at log position {}", mark.logPosition());
+            registrar.append(
+                recordings.get(0), recordings.get(1), mark.leadershipTermId(), mark.logPosition(), mark.timeNs());
+            status.onSnapshot(mark.eventPosition());
+            registrar.announce();
+            LOG.info("background snapshot taken at log position {}", mark.logPosition());
         }
         catch (final InterruptedException ex)
         {
@@ -96,7 +107,7 @@ final class BackgroundSnapshot implements AutoCloseable
         {
             if (!isClosed())
             {
-                NodeLog.LOG.warn("background snapshot failed: {}", ex.getMessage());
+                LOG.warn("background snapshot failed: {}", ex.getMessage());
                 status.onSnapshotFailed();
                 // A cluster-wide snapshot would run out of disk space too.
                 if (!(ex instanceof SnapshotFailedException))
@@ -144,9 +155,9 @@ final class BackgroundSnapshot implements AutoCloseable
             sendJob(input, job, messages);
             output.lines().forEach((line) ->
             {
-                if (line.startsWith(SnapshotProcess.RECORDING))
+                if (line.startsWith(SnapshotJob.RECORDING))
                 {
-                    recordings.add(Long.valueOf(line.substring(SnapshotProcess.RECORDING.length())));
+                    recordings.add(Long.valueOf(line.substring(SnapshotJob.RECORDING.length())));
                 }
                 else
                 {
@@ -159,7 +170,7 @@ final class BackgroundSnapshot implements AutoCloseable
         {
             discard(recordings);
             final String message = "exit code " + exitCode + ", " + String.join("; ", messages);
-            throw SnapshotProcess.NOT_WRITTEN == exitCode ?
+            throw SnapshotJob.NOT_WRITTEN == exitCode ?
                 new SnapshotFailedException(message) : new IllegalStateException(message);
         }
         return recordings;
@@ -193,7 +204,7 @@ final class BackgroundSnapshot implements AutoCloseable
             "-Dlogback.configurationFile=io/lockstep/node/logback.xml",
             "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-            "-cp", System.getProperty("java.class.path"), SnapshotProcess.class.getName())
+            "-cp", System.getProperty("java.class.path"), mainClass)
             .redirectErrorStream(true).start();
         return process;
     }
@@ -202,33 +213,11 @@ final class BackgroundSnapshot implements AutoCloseable
     {
         if (!recordings.isEmpty() && !isClosed())
         {
-            try (AeronArchive archive = AeronArchive.connect(contexts.localArchive()))
+            try (AeronArchive archive = storage.connectArchive())
             {
                 recordings.forEach(archive::purgeRecording);
             }
         }
-    }
-
-    /** Appends the snapshot to the recording log. {@link DiskPurger} deletes older snapshots later. */
-    private void enter(final LogCheckpoint mark, final long consensusRecordingId, final long serviceRecordingId)
-        throws InterruptedException
-    {
-        final RecordingLog recordingLog = consensusModule.recordingLog();
-        final long term = mark.leadershipTermId();
-        contexts.consensusTasks().run(() ->
-        {
-            final long termBasePosition = recordingLog.getTermEntry(term).termBaseLogPosition;
-            // Aeron's order: the service first, because the consensus module's entry makes the snapshot valid.
-            recordingLog.appendSnapshot(
-                serviceRecordingId, term, termBasePosition, mark.logPosition(), mark.timeNs(),
-                ClusteredServiceContainer.Configuration.SERVICE_ID_DEFAULT);
-            recordingLog.appendSnapshot(
-                consensusRecordingId, term, termBasePosition, mark.logPosition(), mark.timeNs(),
-                ConsensusModule.Configuration.SERVICE_ID);
-        });
-        recordingLog.force(consensusModule.fileSyncLevel());
-        status.onSnapshot(mark.eventPosition());
-        consensusModule.snapshotCounter().incrementRelease();
     }
 
     private synchronized boolean isClosed()

@@ -8,8 +8,9 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-import java.io.File;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class CorruptSnapshotInvalidator
 {
+    private static final Logger LOG = LoggerFactory.getLogger(CorruptSnapshotInvalidator.class);
     private static final int REPLAY_STREAM_ID = 511;
     private static final int FRAGMENT_LIMIT = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -30,19 +32,19 @@ final class CorruptSnapshotInvalidator
     }
 
     /** Call this while the archive runs and before the consensus module starts. */
-    static void invalidate(final NodeContexts contexts)
+    static void invalidate(final StorageContext storage)
     {
-        if (!new File(contexts.clusterDir(), RecordingLog.RECORDING_LOG_FILE_NAME).exists())
+        if (!RecordingLogFile.exists(storage.clusterDir()))
         {
             return;
         }
-        try (RecordingLog recordingLog = new RecordingLog(contexts.clusterDir(), false);
-            AeronArchive archive = AeronArchive.connect(contexts.localArchive()))
+        try (RecordingLog recordingLog = RecordingLogFile.open(storage.clusterDir());
+            AeronArchive archive = storage.connectArchive())
         {
             RecordingLog.Entry newest = recordingLog.getLatestSnapshot(SERVICE_IDS[0]);
             while (null != newest && !isReadable(archive, recordingLog))
             {
-                NodeLog.LOG.error("the snapshot at log position {} is corrupt; invalidating it", newest.logPosition);
+                LOG.error("the snapshot at log position {} is corrupt; invalidating it", newest.logPosition);
                 recordingLog.invalidateLatestSnapshot();
                 newest = recordingLog.getLatestSnapshot(SERVICE_IDS[0]);
                 if (null == newest)
@@ -101,7 +103,7 @@ final class CorruptSnapshotInvalidator
         }
         catch (final ArchiveException ex)
         {
-            NodeLog.LOG.warn("recording {} cannot be read: {}", recordingId, ex.getMessage());
+            LOG.warn("recording {} cannot be read: {}", recordingId, ex.getMessage());
             return false;
         }
     }

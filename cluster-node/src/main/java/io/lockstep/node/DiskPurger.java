@@ -4,6 +4,8 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.RecordingDescriptorConsumer;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.util.List;
@@ -19,13 +21,14 @@ import java.util.function.Supplier;
  */
 final class DiskPurger implements AutoCloseable
 {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskPurger.class);
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
     private static final int KEPT_SNAPSHOTS = 2;
 
     private final Thread thread = new Thread(this::run, "disk-purge");
     private final File clusterDir;
-    private final Supplier<AeronArchive.Context> archiveContext;
+    private final Supplier<AeronArchive> archiveConnector;
     private final LongSupplier slowestMember;
     private final EventPurger events;
     private final AbortedSnapshotPurger failedSnapshots;
@@ -33,18 +36,18 @@ final class DiskPurger implements AutoCloseable
     private volatile boolean isClosed;
 
     /**
-     * @param archiveContext connects to the node's own archive.
+     * @param archiveConnector connects to the node's own archive.
      * @param slowestMember supplies the lowest log position of the other members.
      */
     DiskPurger(
         final File clusterDir,
-        final Supplier<AeronArchive.Context> archiveContext,
+        final Supplier<AeronArchive> archiveConnector,
         final LongSupplier slowestMember,
         final EventPurger events,
         final AbortedSnapshotPurger failedSnapshots)
     {
         this.clusterDir = clusterDir;
-        this.archiveContext = archiveContext;
+        this.archiveConnector = archiveConnector;
         this.slowestMember = slowestMember;
         this.events = events;
         this.failedSnapshots = failedSnapshots;
@@ -70,7 +73,7 @@ final class DiskPurger implements AutoCloseable
             {
                 if (!isClosed)
                 {
-                    NodeLog.LOG.warn("purge failed and will be retried: {}", ex.getMessage());
+                    LOG.warn("purge failed and will be retried: {}", ex.getMessage());
                 }
             }
             LockSupport.parkNanos(INTERVAL_NS);
@@ -79,13 +82,13 @@ final class DiskPurger implements AutoCloseable
 
     private void purge()
     {
-        if (!new File(clusterDir, RecordingLog.RECORDING_LOG_FILE_NAME).exists())
+        if (!RecordingLogFile.exists(clusterDir))
         {
             return;
         }
         final List<RecordingLog.Entry> entries;
         final long logRecordingId;
-        try (RecordingLog recordingLog = new RecordingLog(clusterDir, false))
+        try (RecordingLog recordingLog = RecordingLogFile.open(clusterDir))
         {
             entries = List.copyOf(recordingLog.entries());
             logRecordingId = recordingLog.findLastTermRecordingId();
@@ -94,7 +97,7 @@ final class DiskPurger implements AutoCloseable
         final long position = Math.min(oldestKept, slowestMember.getAsLong());
         if (position > purgedPosition)
         {
-            try (AeronArchive archive = AeronArchive.connect(archiveContext.get()))
+            try (AeronArchive archive = archiveConnector.get())
             {
                 purgeLog(archive, logRecordingId, position);
                 entries.stream()
@@ -126,7 +129,7 @@ final class DiskPurger implements AutoCloseable
         if (segment[1] > segment[0])
         {
             final long files = archive.purgeSegments(logRecordingId, segment[1]);
-            NodeLog.LOG.info("purged {} log segments; the log now starts at position {}", files, segment[1]);
+            LOG.info("purged {} log segments; the log now starts at position {}", files, segment[1]);
         }
     }
 

@@ -9,6 +9,8 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,6 +28,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class EndOfStreamInjector
 {
+    private static final Logger LOG = LoggerFactory.getLogger(EndOfStreamInjector.class);
     private static final int LOG_STREAM_ID = ConsensusModule.Configuration.logStreamId();
     /** Time to let the leader's last datagrams drain from the socket. */
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -33,7 +36,7 @@ final class EndOfStreamInjector
     /** Waits allowed for a gap to fill: a leader that shuts down gracefully still retransmits. */
     private static final int MAX_SETTLES_OF_LOSS = 5;
 
-    private final NodeConfiguration.Member self;
+    private final String endpoint;
     private volatile Log log;
 
     /** The stream parameters of the most recent log. */
@@ -41,9 +44,10 @@ final class EndOfStreamInjector
     {
     }
 
-    EndOfStreamInjector(final NodeConfiguration.Member self)
+    /** @param endpoint this node's log endpoint, as host:port. */
+    EndOfStreamInjector(final String endpoint)
     {
-        this.self = self;
+        this.endpoint = endpoint;
     }
 
     /** Called by the media driver for each setup frame. */
@@ -71,14 +75,13 @@ final class EndOfStreamInjector
         final long position = settledPosition(logSessionId, counters);
         try (DatagramChannel channel = DatagramChannel.open())
         {
-            final String endpoint = self.logEndpoint();
             final int colon = endpoint.lastIndexOf(':');
             channel.send(datagram(last, position),
                 new InetSocketAddress(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1))));
         }
         catch (final IOException ex)
         {
-            NodeLog.LOG.warn("cannot end the log stream; the election waits for the leader heartbeat timeout", ex);
+            LOG.warn("cannot end the log stream; the election waits for the leader heartbeat timeout", ex);
         }
     }
 

@@ -2,6 +2,9 @@ package io.lockstep.node;
 
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.service.SegmentFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.time.Duration;
@@ -17,11 +20,15 @@ import java.util.function.Supplier;
  */
 final class EventPurger
 {
+    /** Sentinel retention: events are never deleted. */
+    static final Duration FOR_EVER = Duration.ofDays(Long.MAX_VALUE / Duration.ofDays(1).toSeconds());
+
+    private static final Logger LOG = LoggerFactory.getLogger(EventPurger.class);
     private static final long LONGEST_PAUSE_NS = TimeUnit.HOURS.toNanos(1);
     private static final int CHECKS_PER_RETENTION = 24;
 
     private final File archiveDir;
-    private final Supplier<AeronArchive.Context> archiveContext;
+    private final Supplier<AeronArchive> archiveConnector;
     private final LongSupplier unneededPosition;
     private final Duration retention;
     private long nextCheckNs = System.nanoTime();
@@ -32,17 +39,17 @@ final class EventPurger
     }
 
     /**
-     * @param archiveContext connects to the node's own archive.
+     * @param archiveConnector connects to the node's own archive.
      * @param unneededPosition supplies the stream position below which events may be deleted.
      */
     EventPurger(
         final File archiveDir,
-        final Supplier<AeronArchive.Context> archiveContext,
+        final Supplier<AeronArchive> archiveConnector,
         final LongSupplier unneededPosition,
         final Duration retention)
     {
         this.archiveDir = archiveDir;
-        this.archiveContext = archiveContext;
+        this.archiveConnector = archiveConnector;
         this.unneededPosition = unneededPosition;
         this.retention = retention;
     }
@@ -51,11 +58,11 @@ final class EventPurger
     void purge()
     {
         final long position = unneededPosition.getAsLong();
-        if (NodeConfiguration.Upkeep.FOR_EVER.equals(retention) || 0 == position || System.nanoTime() - nextCheckNs < 0)
+        if (FOR_EVER.equals(retention) || 0 == position || System.nanoTime() - nextCheckNs < 0)
         {
             return;
         }
-        try (AeronArchive archive = AeronArchive.connect(archiveContext.get()))
+        try (AeronArchive archive = archiveConnector.get())
         {
             for (final Recording recording : recordings(archive))
             {
@@ -94,14 +101,14 @@ final class EventPurger
         else if (kept > first)
         {
             final long files = archive.purgeSegments(recording.id, kept);
-            NodeLog.LOG.info("purged {} event segments; the recording now starts at position {}", files, kept);
+            LOG.info("purged {} event segments; the recording now starts at position {}", files, kept);
         }
     }
 
     /** Also true for a missing file. */
     private boolean isOld(final long recordingId, final long position)
     {
-        final File file = new File(archiveDir, recordingId + "-" + position + ".rec");
+        final File file = new File(archiveDir, SegmentFiles.name(recordingId, position));
         return file.lastModified() <= System.currentTimeMillis() - retention.toMillis();
     }
 }

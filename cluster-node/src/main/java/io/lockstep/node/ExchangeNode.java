@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
@@ -59,7 +60,7 @@ public final class ExchangeNode implements AutoCloseable
     {
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
-        final Principals principals = Principals.read(configuration.principalsFile());
+        final Principals principals = configuration.readPrincipals();
         lock = new DataDirLock(configuration.dataDir());
         divergenceMonitor =
             new DivergenceMonitor(configuration, status.chainMarks(), status::onDifference, this::onDivergence);
@@ -72,31 +73,21 @@ public final class ExchangeNode implements AutoCloseable
             counters = new NodeCounters(mediaDriver);
             final LatestSnapshotTracker snapshots =
                 new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
-            statusServer =
-                new StatusServer(
-                    configuration, status, counters, snapshots, contexts.clusterDir(),
-                    divergenceMonitor::agreedEventSeq);
+            statusServer = new StatusServer(
+                configuration, status, counters, snapshots, contexts.clusterDir(), divergenceMonitor::agreedEventSeq);
             NodeRebuilder.discardIncomplete(configuration.dataDir());
             TornRecordingRepairer.repair(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
             archive = Archive.launch(contexts.archive());
             eventDisk = contexts.eventDisk(archive);
-            NodeRebuilder.ifEmpty(configuration, contexts);
-            UncommittedLogTruncator.truncate(configuration, contexts);
-            TornEventTruncator.truncate(contexts);
-            OrphanedSnapshotPurger.purge(contexts);
-            CorruptSnapshotInvalidator.invalidate(contexts);
+            NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
+            recover(contexts);
             consensusModule = ConsensusModule.launch(contexts.consensusModule());
             container = contexts.launchContainer(service.apply(status, eventDisk));
-            backgroundSnapshot = new BackgroundSnapshot(
-                configuration, contexts, status, eventDisk, consensusModule.context(), this::onNoBackgroundSnapshot);
+            backgroundSnapshot = newBackgroundSnapshot(contexts);
             snapshotSchedule = newSnapshotSchedule(snapshots);
             snapshotSchedule.start();
             divergenceMonitor.start();
-            diskPurge = new DiskPurger(
-                contexts.clusterDir(), contexts::localArchive, divergenceMonitor::slowestLogPosition, new EventPurger(
-                    contexts.archiveDir(), contexts::localArchive, status::unneededEventPosition,
-                    configuration.upkeep().eventRetention()), new AbortedSnapshotPurger(status,
-                    contexts::localArchive));
+            diskPurge = newDiskPurger(contexts);
             diskPurge.start();
             failureDetector = new FailureDetector(configuration, (member) -> onEnd(member, contexts.endOfStream()));
             failureDetector.start();
@@ -108,8 +99,7 @@ public final class ExchangeNode implements AutoCloseable
             isClosing = true;
             CloseHelper.quietCloseAll(
                 failureDetector, divergenceMonitor, diskPurge, snapshotSchedule, backgroundSnapshot, container,
-                consensusModule,
-                eventDisk, archive, statusServer, mediaDriver, lock);
+                consensusModule, eventDisk, archive, statusServer, mediaDriver, lock);
             throw ex;
         }
     }
@@ -129,6 +119,41 @@ public final class ExchangeNode implements AutoCloseable
         final NodeConfiguration configuration, final Function<NodeStatus, ? extends ClusteredService> service)
     {
         return new ExchangeNode(configuration, new WakeupGroup(), (status, disk) -> service.apply(status));
+    }
+
+    /** Repairs the damage of a crash. The archive is running, and the consensus module has not started yet. */
+    private static void recover(final NodeContexts contexts)
+    {
+        try (AeronArchive client = contexts.connectArchive())
+        {
+            UncommittedLogTruncator.truncate(contexts.clusterDir(), client, contexts.peerTerms());
+            TornEventTruncator.truncate(client, contexts.archiveDir().toPath(), EventRecordings.newestId(client));
+        }
+        OrphanedSnapshotPurger.purge(contexts);
+        CorruptSnapshotInvalidator.invalidate(contexts);
+    }
+
+    private BackgroundSnapshot newBackgroundSnapshot(final NodeContexts contexts)
+    {
+        return new BackgroundSnapshot(
+            SnapshotProcess.class.getName(),
+            (mark) -> SnapshotJob.of(
+                configuration.aeronDirectoryName(), configuration.principalsFile(), contexts.clusterDir(), mark),
+            contexts,
+            status,
+            eventDisk,
+            new SnapshotRegistrar(consensusModule.context(), contexts.consensusTasks()),
+            this::onNoBackgroundSnapshot);
+    }
+
+    private DiskPurger newDiskPurger(final NodeContexts contexts)
+    {
+        final EventPurger events = new EventPurger(
+            contexts.archiveDir(), contexts::connectArchive, status::unneededEventPosition,
+            configuration.upkeep().eventRetention());
+        return new DiskPurger(
+            contexts.clusterDir(), contexts::connectArchive, divergenceMonitor::slowestLogPosition, events,
+            new AbortedSnapshotPurger(status, contexts::connectArchive));
     }
 
     private SnapshotScheduler newSnapshotSchedule(final LatestSnapshotTracker snapshots)

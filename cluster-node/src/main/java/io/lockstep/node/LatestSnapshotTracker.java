@@ -51,11 +51,11 @@ final class LatestSnapshotTracker
     private void refresh()
     {
         final long count = snapshotCount.getAsLong();
-        if (count == countWhenRead || !new File(clusterDir, RecordingLog.RECORDING_LOG_FILE_NAME).exists())
+        if (count == countWhenRead || !RecordingLogFile.exists(clusterDir))
         {
             return;
         }
-        try (RecordingLog recordingLog = new RecordingLog(clusterDir, false))
+        try (RecordingLog recordingLog = RecordingLogFile.open(clusterDir))
         {
             final RecordingLog.Entry snapshot = recordingLog.getLatestSnapshot(0);
             if (null != snapshot)

@@ -78,7 +78,7 @@ public final class NodeBackup
         }
         final NodeConfiguration backup = asMember(node, folder);
         final NodeContexts contexts = new NodeContexts(
-            backup, Principals.read(node.principalsFile()), new AgentThreadTracker(),
+            backup, node.readPrincipals(), new AgentThreadTracker(),
             (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage()), () ->
             {
             });
@@ -87,7 +87,7 @@ public final class NodeBackup
         try
         {
             archive = Archive.launch(contexts.archive());
-            NodeRebuilder.copy(backup, contexts);
+            NodeRebuilder.copy(contexts);
         }
         finally
         {

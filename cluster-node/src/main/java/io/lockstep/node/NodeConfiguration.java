@@ -118,7 +118,7 @@ public record NodeConfiguration(
     public record Upkeep(Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention)
     {
         /** Sentinel: events are never deleted. */
-        public static final Duration FOR_EVER = Duration.ofDays(Long.MAX_VALUE / Duration.ofDays(1).toSeconds());
+        public static final Duration FOR_EVER = EventPurger.FOR_EVER;
         /** Takes no snapshots and deletes no events. */
         public static final Upkeep NONE = new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER);
 
@@ -272,6 +272,19 @@ public record NodeConfiguration(
             members.add(new Member(endpoint.host(), endpoint.port()));
         }
         return List.copyOf(members);
+    }
+
+    /** @throws ConfigurationException if the principals file is invalid. */
+    Principals readPrincipals()
+    {
+        try
+        {
+            return Principals.read(principalsFile);
+        }
+        catch (final SettingsException ex)
+        {
+            throw new ConfigurationException(ex.getMessage());
+        }
     }
 
     /** This node's entry in the member list. */

@@ -8,11 +8,9 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
@@ -27,8 +25,10 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -38,13 +38,8 @@ import java.util.stream.Collectors;
  * Mark files are kept in the media driver's directory, which is deleted on start. The data directory lock already
  * excludes a second node, so a killed node can restart without waiting for its old mark files to time out.
  */
-final class NodeContexts
+final class NodeContexts implements StorageContext
 {
-    static final String ARCHIVE_FOLDER = "archive";
-
-    /** Matches Aeron's error messages for a recording that stopped before its snapshot was complete. */
-    private static final Pattern BROKEN_RECORDING =
-        Pattern.compile("recording stopped unexpectedly|publication is (not connected|closed)");
     private static final int LOG_TERM_LENGTH = 16 * 1024 * 1024;
     private static final int IPC_TERM_LENGTH = 4 * 1024 * 1024;
     private static final int PUBLICATION_TERM_LENGTH = 1024 * 1024;
@@ -95,13 +90,13 @@ final class NodeContexts
         setupResender = new SetupFrameResender(System::nanoTime, wakeupGroup);
         this.configuration = configuration;
         this.principals = principals;
-        endOfStream = new EndOfStreamInjector(configuration.self());
+        endOfStream = new EndOfStreamInjector(configuration.self().logEndpoint());
         this.watch = watch;
         this.errorHandler = errorHandler;
         this.terminationHook = terminationHook;
         aeronDir = new File(configuration.aeronDirectoryName());
         archiveDir = configuration.dataDir().resolve(ARCHIVE_FOLDER).toFile();
-        clusterDir = configuration.dataDir().resolve("cluster").toFile();
+        clusterDir = configuration.dataDir().resolve(CLUSTER_FOLDER).toFile();
     }
 
     File archiveDir()
@@ -109,7 +104,14 @@ final class NodeContexts
         return archiveDir;
     }
 
-    File clusterDir()
+    @Override
+    public Path dataDir()
+    {
+        return configuration.dataDir();
+    }
+
+    @Override
+    public File clusterDir()
     {
         return clusterDir;
     }
@@ -237,7 +239,7 @@ final class NodeContexts
 
     ClusteredServiceContainer.Context container(final ClusteredService service)
     {
-        final RejectedRecordingGuard guard = new RejectedRecordingGuard(System::nanoTime);
+        final RejectedRecordingGuard guard = new RejectedRecordingGuard(System::nanoTime, SnapshotFailedException::new);
         return new ClusteredServiceContainer.Context()
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .clusterDir(clusterDir)
@@ -270,7 +272,7 @@ final class NodeContexts
 
     private void onServiceError(final Throwable error, final RejectedRecordingGuard guard)
     {
-        if (isOfSnapshot(error))
+        if (ErrorClassifier.isSnapshotFailure(error))
         {
             guard.onRejected();
             errorHandler.onError(new SnapshotFailedException(error.getMessage()));
@@ -281,18 +283,8 @@ final class NodeContexts
         }
     }
 
-    /**
-     * Whether the archive rejected or aborted a snapshot's recording. Any other archive failure in the service stops
-     * the node before it gets here.
-     */
-    static boolean isOfSnapshot(final Throwable serviceError)
-    {
-        return serviceError instanceof ArchiveException || serviceError instanceof ClusterException &&
-            BROKEN_RECORDING.matcher(serviceError.getMessage()).find();
-    }
-
-    /** The context for copying another node's data into an empty node. */
-    ClusterBackup.Context clusterBackup(final ClusterBackupEventsListener listener)
+    @Override
+    public ClusterBackup.Context clusterBackup(final ClusterBackupEventsListener listener)
     {
         return new ClusterBackup.Context()
             .aeronDirectoryName(configuration.aeronDirectoryName())
@@ -309,8 +301,32 @@ final class NodeContexts
             .errorHandler(errorHandler);
     }
 
-    /** The context for connecting to another node's archive. */
-    AeronArchive.Context remoteArchive(final String endpoint)
+    @Override
+    public List<String> askPeers(final String path)
+    {
+        return configuration.members().stream().filter((member) -> member != configuration.self())
+            .map((member) -> PeerHttpClient.get(member, path)).toList();
+    }
+
+    /** The base log position of each leadership term, as each peer reports it. */
+    List<Map<Long, Long>> peerTerms()
+    {
+        return askPeers("/terms").stream().map(PeerHttpClient::numbers).toList();
+    }
+
+    @Override
+    public AeronArchive connectArchive()
+    {
+        return AeronArchive.connect(localArchive());
+    }
+
+    @Override
+    public AeronArchive connectArchive(final String endpoint)
+    {
+        return AeronArchive.connect(remoteArchive(endpoint));
+    }
+
+    private AeronArchive.Context remoteArchive(final String endpoint)
     {
         return new AeronArchive.Context()
             .aeronDirectoryName(configuration.aeronDirectoryName())
@@ -320,12 +336,13 @@ final class NodeContexts
             .credentialsSupplier(ownKey(principals));
     }
 
-    String replicationChannel()
+    @Override
+    public String replicationChannel()
     {
         return udp(configuration.self().host() + ":0");
     }
 
-    AeronArchive.Context localArchive()
+    private AeronArchive.Context localArchive()
     {
         return localArchive(configuration.aeronDirectoryName(), principals);
     }

@@ -35,7 +35,7 @@ final class NodeErrorHandler implements ErrorHandler
             NodeLog.LOG.error("snapshot failed; the node continues without it: {}", error.getMessage());
         }
         else if (error instanceof AeronException event && AeronException.Category.WARN == event.category() ||
-            isCatchUpBegunAgain(error))
+            ErrorClassifier.isCatchUpRetry(error))
         {
             NodeLog.LOG.warn(error.getMessage());
         }
@@ -44,15 +44,5 @@ final class NodeErrorHandler implements ErrorHandler
             status.onError();
             NodeLog.LOG.error("error in an agent", error);
         }
-    }
-
-    /**
-     * Aeron Cluster reuses one session id for a follower's catch-up replay. If a busy follower times out and retries,
-     * the retry is rejected until the earlier stream has closed. This is harmless.
-     */
-    private static boolean isCatchUpBegunAgain(final Throwable error)
-    {
-        final String message = String.valueOf(error.getMessage());
-        return message.contains("clashing sessionId") && message.contains("alias=catchup");
     }
 }

@@ -7,8 +7,9 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
-import io.lockstep.sbe.EventStream;
 import org.agrona.IoUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -27,21 +28,20 @@ import java.util.regex.Pattern;
  */
 final class NodeRebuilder implements ClusterBackupEventsListener
 {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRebuilder.class);
     /** This marker file exists during a copy. If it exists at start-up, the directory's data is incomplete. */
     private static final String MARK = "copying";
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final Pattern LOG_POSITION = Pattern.compile("\"logPosition\":(\\d+)");
 
     private final AtomicReference<ClusterMember> source = new AtomicReference<>();
-    private final NodeConfiguration configuration;
-    private final NodeContexts contexts;
+    private final StorageContext storage;
     private volatile long snapshotPosition = Long.MAX_VALUE;
     private volatile long logPosition;
 
-    private NodeRebuilder(final NodeConfiguration configuration, final NodeContexts contexts)
+    private NodeRebuilder(final StorageContext storage)
     {
-        this.configuration = configuration;
-        this.contexts = contexts;
+        this.storage = storage;
     }
 
     /** Deletes the remains of an interrupted copy. Call this before the archive starts. */
@@ -49,8 +49,8 @@ final class NodeRebuilder implements ClusterBackupEventsListener
     {
         if (Files.exists(dataDir.resolve(MARK)))
         {
-            IoUtil.delete(dataDir.resolve(NodeContexts.ARCHIVE_FOLDER).toFile(), false);
-            IoUtil.delete(dataDir.resolve("cluster").toFile(), false);
+            IoUtil.delete(dataDir.resolve(StorageContext.ARCHIVE_FOLDER).toFile(), false);
+            IoUtil.delete(dataDir.resolve(StorageContext.CLUSTER_FOLDER).toFile(), false);
             IoUtil.delete(dataDir.resolve(MARK).toFile(), false);
         }
     }
@@ -59,35 +59,33 @@ final class NodeRebuilder implements ClusterBackupEventsListener
      * Rebuilds the node if it has no data and a peer has a snapshot, and blocks until done. The archive must be
      * running.
      */
-    static void ifEmpty(final NodeConfiguration configuration, final NodeContexts contexts)
+    static void ifEmpty(final int nodeId, final StorageContext storage)
     {
-        if (!new File(contexts.clusterDir(), RecordingLog.RECORDING_LOG_FILE_NAME).exists() &&
-            configuration.members().stream().anyMatch((member) ->
-                member != configuration.self() && hasSnapshot(member)))
+        if (!RecordingLogFile.exists(storage.clusterDir()) &&
+            storage.askPeers("/status").stream().anyMatch(NodeRebuilder::hasSnapshot))
         {
-            NodeLog.LOG.info("node {} has no data; copying it from another node", configuration.nodeId());
-            copy(configuration, contexts);
+            LOG.info("node {} has no data; copying it from another node", nodeId);
+            copy(storage);
         }
     }
 
-    private static boolean hasSnapshot(final NodeConfiguration.Member member)
+    private static boolean hasSnapshot(final String status)
     {
-        final String status = PeerHttpClient.get(member, "/status");
         return status.contains("\"ready\":true") && !status.contains("\"snapshotLogPosition\":-1,");
     }
 
     /** Fills an empty data directory from a peer. The local archive must be running. */
-    static void copy(final NodeConfiguration configuration, final NodeContexts contexts)
+    static void copy(final StorageContext storage)
     {
-        final File mark = configuration.dataDir().resolve(MARK).toFile();
+        final File mark = storage.dataDir().resolve(MARK).toFile();
         IoUtil.createEmptyFile(mark, 1);
-        new NodeRebuilder(configuration, contexts).run();
+        new NodeRebuilder(storage).run();
         IoUtil.delete(mark, false);
     }
 
     private void run()
     {
-        final ClusterBackup backup = ClusterBackup.launch(contexts.clusterBackup(this));
+        final ClusterBackup backup = ClusterBackup.launch(storage.clusterBackup(this));
         try
         {
             await(() -> logPosition >= snapshotPosition);
@@ -100,7 +98,7 @@ final class NodeRebuilder implements ClusterBackupEventsListener
         {
             backup.close();
         }
-        NodeLog.LOG.info("copied the data of node {} up to log position {}", source.get().id(), logPosition);
+        LOG.info("copied the data of node {} up to log position {}", source.get().id(), logPosition);
     }
 
     private static void await(final BooleanSupplier condition)
@@ -113,43 +111,30 @@ final class NodeRebuilder implements ClusterBackupEventsListener
 
     private long otherLogPosition()
     {
-        return configuration.members().stream().filter((member) -> member != configuration.self())
-            .map((member) -> LOG_POSITION.matcher(PeerHttpClient.get(member, "/status")))
+        return storage.askPeers("/status").stream().map(LOG_POSITION::matcher)
             .filter(Matcher::find).mapToLong((found) -> Long.parseLong(found.group(1))).max().orElse(0);
     }
 
     /** Copies the events recorded so far. Log replay regenerates later ones. */
     private void copyEvents(final String archiveEndpoint)
     {
-        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(configuration.aeronDirectoryName()));
-            AeronArchive from = AeronArchive.connect(contexts.remoteArchive(archiveEndpoint).aeron(aeron));
-            AeronArchive to = AeronArchive.connect(contexts.localArchive().aeron(aeron)))
+        try (AeronArchive from = storage.connectArchive(archiveEndpoint);
+            AeronArchive to = storage.connectArchive())
         {
-            final long recordingId = newestEvents(from);
+            final long recordingId = EventRecordings.newestId(from);
             final long position = from.getMaxRecordedPosition(recordingId);
             to.replicate(
                 recordingId,
                 from.context().controlRequestStreamId(),
                 from.context().controlRequestChannel(),
-                new ReplicationParams().stopPosition(position).replicationChannel(contexts.replicationChannel()));
+                new ReplicationParams().stopPosition(position).replicationChannel(storage.replicationChannel()));
             await(() ->
             {
                 to.checkForErrorResponse();
-                final long copied = newestEvents(to);
+                final long copied = EventRecordings.newestId(to);
                 return Aeron.NULL_VALUE != copied && to.getStopPosition(copied) >= position;
             });
         }
-    }
-
-    /** Returns the id of the newest recording of the event stream, or -1. */
-    static long newestEvents(final AeronArchive archive)
-    {
-        final long[] newest = {Aeron.NULL_VALUE};
-        archive.listRecordingsForUri(0, Integer.MAX_VALUE, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
-            (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition, stopPosition,
-                initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId, strippedChannel,
-                originalChannel, sourceIdentity) -> newest[0] = recordingId);
-        return newest[0];
     }
 
     @Override
@@ -160,7 +145,7 @@ final class NodeRebuilder implements ClusterBackupEventsListener
     @Override
     public void onPossibleFailure(final Exception ex)
     {
-        NodeLog.LOG.warn("retrying the copy from another node: {}", ex.getMessage());
+        LOG.warn("retrying the copy from another node: {}", ex.getMessage());
     }
 
     @Override

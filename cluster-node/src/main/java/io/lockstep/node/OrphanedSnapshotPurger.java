@@ -5,7 +5,6 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 
-import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,18 +24,18 @@ final class OrphanedSnapshotPurger
     }
 
     /** Call this while the archive runs and before the consensus module starts. */
-    static void purge(final NodeContexts contexts)
+    static void purge(final StorageContext storage)
     {
-        if (!new File(contexts.clusterDir(), RecordingLog.RECORDING_LOG_FILE_NAME).exists())
+        if (!RecordingLogFile.exists(storage.clusterDir()))
         {
             return;
         }
         final Set<Long> known;
-        try (RecordingLog recordingLog = new RecordingLog(contexts.clusterDir(), false))
+        try (RecordingLog recordingLog = RecordingLogFile.open(storage.clusterDir()))
         {
             known = recordingLog.entries().stream().map((entry) -> entry.recordingId).collect(Collectors.toSet());
         }
-        try (AeronArchive archive = AeronArchive.connect(contexts.localArchive()))
+        try (AeronArchive archive = storage.connectArchive())
         {
             final List<Long> orphans = new ArrayList<>();
             archive.listRecordings(0, Integer.MAX_VALUE, (controlSessionId, correlationId, recordingId, startTimestamp,

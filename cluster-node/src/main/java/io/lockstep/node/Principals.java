@@ -55,7 +55,7 @@ public final class Principals
      * Reads the principals file, which only its owner may be able to read. It holds the Java properties {@code
      * principal.<id>.roles}, {@code .accounts} (for traders) and {@code .secret} (32 bytes in base64).
      *
-     * @throws ConfigurationException if the file is invalid. The message never contains a secret.
+     * @throws SettingsException if the file is invalid. The message never contains a secret.
      */
     public static Principals read(final Path file)
     {
@@ -66,11 +66,7 @@ public final class Principals
         }
         catch (final IOException ex)
         {
-            throw new ConfigurationException("principals.file: " + SettingsException.unreadable(file, ex).getMessage());
-        }
-        catch (final SettingsException ex)
-        {
-            throw new ConfigurationException(ex.getMessage());
+            throw new SettingsException("principals.file: " + SettingsException.unreadable(file, ex).getMessage());
         }
     }
 
@@ -82,7 +78,7 @@ public final class Principals
             if (permissions.contains(PosixFilePermission.GROUP_READ) ||
                 permissions.contains(PosixFilePermission.OTHERS_READ))
             {
-                throw new ConfigurationException(
+                throw new SettingsException(
                     "principals.file: must be readable by its owner only (chmod 600): " + file);
             }
         }

@@ -1,9 +1,9 @@
 package io.lockstep.node;
 
-import io.lockstep.service.SnapshotFailedException;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,12 +17,15 @@ final class RejectedRecordingGuard
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier monotonicNs;
+    private final Function<String, RuntimeException> failure;
     private boolean isRejected;
     private long rejectedAtNs;
 
-    RejectedRecordingGuard(final LongSupplier monotonicNs)
+    /** @param failure creates the exception that aborts the wait, from its message. */
+    RejectedRecordingGuard(final LongSupplier monotonicNs, final Function<String, RuntimeException> failure)
     {
         this.monotonicNs = monotonicNs;
+        this.failure = failure;
     }
 
     void onRejected()
@@ -51,7 +54,7 @@ final class RejectedRecordingGuard
                 if (isRejected && monotonicNs.getAsLong() - rejectedAtNs > TIMEOUT_NS)
                 {
                     isRejected = false;
-                    throw new SnapshotFailedException("the archive rejected the snapshot's recording");
+                    throw failure.apply("the archive rejected the snapshot's recording");
                 }
                 idleStrategy.idle();
             }

@@ -33,10 +33,22 @@ record SnapshotJob(
     long serviceSnapshotId,
     LogCheckpoint mark)
 {
+    /**
+     * Prefix of a line of the process's output with a recording id: the consensus module's first, then the service's.
+     */
+    static final String RECORDING = "recording ";
+
+    /** The process's exit code when the snapshot cannot be written to disk. */
+    static final int NOT_WRITTEN = 3;
+
+    /** The nice value of the process. */
+    static final int NICENESS = 10;
+
     /** Creates the job that replays from the node's latest snapshot to the mark. */
-    static SnapshotJob of(final NodeConfiguration configuration, final File clusterDir, final LogCheckpoint mark)
+    static SnapshotJob of(
+        final String aeronDirectoryName, final Path principalsFile, final File clusterDir, final LogCheckpoint mark)
     {
-        try (RecordingLog recordingLog = new RecordingLog(clusterDir, false))
+        try (RecordingLog recordingLog = RecordingLogFile.open(clusterDir))
         {
             final RecordingLog.Entry consensus =
                 recordingLog.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
@@ -44,8 +56,8 @@ record SnapshotJob(
                 recordingLog.getLatestSnapshot(ClusteredServiceContainer.Configuration.SERVICE_ID_DEFAULT);
             final boolean isFirst = null == consensus || null == service;
             return new SnapshotJob(
-                configuration.aeronDirectoryName(),
-                configuration.principalsFile(),
+                aeronDirectoryName,
+                principalsFile,
                 clusterDir.toPath(),
                 recordingLog.findLastTermRecordingId(),
                 isFirst ? 0 : service.logPosition,

@@ -41,15 +41,6 @@ import java.util.function.LongConsumer;
  */
 final class SnapshotProcess
 {
-    /** Prefix of an output line with a recording id: the consensus module's first, then the service's. */
-    static final String RECORDING = "recording ";
-
-    /** Exit code when the snapshot cannot be written to disk. */
-    static final int NOT_WRITTEN = 3;
-
-    /** The nice value of this process. */
-    static final int NICENESS = 10;
-
     private static final String CHANNEL = ClusteredServiceContainer.Configuration.SNAPSHOT_CHANNEL_DEFAULT;
     private static final int MAX_TRIES = 20;
     private static final long TRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -93,7 +84,7 @@ final class SnapshotProcess
         int exitCode = 0;
         try
         {
-            make(job, (recordingId) -> System.out.println(RECORDING + recordingId));
+            make(job, (recordingId) -> System.out.println(SnapshotJob.RECORDING + recordingId));
         }
         catch (final Throwable ex)
         {
@@ -101,7 +92,7 @@ final class SnapshotProcess
             {
                 System.out.println(cause);
             }
-            exitCode = ex instanceof SnapshotFailedException ? NOT_WRITTEN : 1;
+            exitCode = ex instanceof SnapshotFailedException ? SnapshotJob.NOT_WRITTEN : 1;
         }
         System.out.flush();
         Runtime.getRuntime().halt(exitCode);
@@ -142,7 +133,7 @@ final class SnapshotProcess
     /** Lowers the autogroup's priority: Linux divides processor time between sessions first, then within each. */
     private static void yieldToOtherSessions()
     {
-        final ByteBuffer niceness = StandardCharsets.US_ASCII.encode(Integer.toString(NICENESS));
+        final ByteBuffer niceness = StandardCharsets.US_ASCII.encode(Integer.toString(SnapshotJob.NICENESS));
         try (FileChannel session = FileChannel.open(Path.of("/proc/self/autogroup"), StandardOpenOption.WRITE))
         {
             // If this process shared the node's session, the change would slow the node too.
@@ -214,7 +205,7 @@ final class SnapshotProcess
     /** A snapshot must not be ahead of the node's recorded events, or a restart would leave a gap in the stream. */
     private void awaitEvents()
     {
-        final long recordingId = NodeRebuilder.newestEvents(archive);
+        final long recordingId = EventRecordings.newestId(archive);
         await("the events of the snapshot are recorded",
             () -> archive.getMaxRecordedPosition(recordingId) >= job.mark().eventPosition());
     }

@@ -1,5 +1,8 @@
 package io.lockstep.node;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -11,6 +14,7 @@ import java.util.function.LongSupplier;
  */
 final class SnapshotScheduler implements AutoCloseable
 {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Thread thread = new Thread(this::run, "snapshot-schedule");
@@ -73,14 +77,14 @@ final class SnapshotScheduler implements AutoCloseable
             isWanted = (isWantedNow.getAsBoolean() || isWanted) && mayAskNow;
             if (mayAskNow && (isWanted || isDue(nowNs)) && request.getAsBoolean())
             {
-                NodeLog.LOG.info("snapshot requested by {}", isWanted ? "the operator" : "schedule");
+                LOG.info("snapshot requested by {}", isWanted ? "the operator" : "schedule");
                 requestedNs = nowNs;
                 isWanted = false;
             }
         }
         catch (final RuntimeException ex)
         {
-            NodeLog.LOG.warn("snapshot scheduler cannot read the latest snapshot", ex);
+            LOG.warn("snapshot scheduler cannot read the latest snapshot", ex);
         }
         return true;
     }

@@ -1,5 +1,8 @@
 package io.lockstep.node;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +13,8 @@ import java.nio.file.Path;
  */
 final class SnapshotTrigger
 {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTrigger.class);
+
     private final Path file;
 
     SnapshotTrigger(final Path dataDir)
@@ -26,7 +31,7 @@ final class SnapshotTrigger
         }
         catch (final IOException ex)
         {
-            NodeLog.LOG.warn("ignoring the snapshot trigger {}, which cannot be deleted: {}", file, ex.toString());
+            LOG.warn("ignoring the snapshot trigger {}, which cannot be deleted: {}", file, ex.toString());
             return false;
         }
     }

@@ -1,12 +1,10 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpServer;
-import io.aeron.cluster.RecordingLog;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -109,7 +107,7 @@ final class StartGate
     /** A node without a log has lost the entries that it acknowledged, so its vote could elect a stale leader. */
     private static boolean hasLog(final NodeConfiguration configuration)
     {
-        return Files.exists(configuration.dataDir().resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+        return RecordingLogFile.exists(configuration.dataDir().resolve(StorageContext.CLUSTER_FOLDER).toFile());
     }
 
     private static List<String> standings(final NodeConfiguration configuration)

@@ -9,6 +9,8 @@ import io.lockstep.service.SegmentFiles;
 import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
@@ -28,30 +30,30 @@ import java.nio.file.StandardOpenOption;
  */
 final class TornEventTruncator
 {
+    private static final Logger LOG = LoggerFactory.getLogger(TornEventTruncator.class);
+
     private TornEventTruncator()
     {
     }
 
-    /** Truncates the newest event recording. Call this while the archive runs and before the service starts. */
-    static void truncate(final NodeContexts contexts)
+    /**
+     * Truncates a stopped event recording. Call this before the service starts.
+     *
+     * @param recordingId -1 if the node has no events yet.
+     */
+    static void truncate(final AeronArchive archive, final Path archiveDir, final long recordingId)
     {
-        try (AeronArchive archive = AeronArchive.connect(contexts.localArchive()))
+        final long stopPosition =
+            Aeron.NULL_VALUE == recordingId ? AeronArchive.NULL_POSITION : archive.getStopPosition(recordingId);
+        if (AeronArchive.NULL_POSITION != stopPosition)
         {
-            final long recordingId = NodeRebuilder.newestEvents(archive);
-            final long stopPosition =
-                Aeron.NULL_VALUE == recordingId ? AeronArchive.NULL_POSITION : archive.getStopPosition(recordingId);
-            if (AeronArchive.NULL_POSITION != stopPosition)
+            final SegmentFiles recording = SegmentFiles.of(archive, recordingId, archiveDir);
+            final long end = endOfIntact(recording, stopPosition);
+            if (end < stopPosition)
             {
-                final SegmentFiles recording =
-                    SegmentFiles.of(archive, recordingId, contexts.archiveDir().toPath());
-                final long end = endOfIntact(recording, stopPosition);
-                if (end < stopPosition)
-                {
-                    NodeLog.LOG.info(
-                        "truncating {} bytes of torn events; log replay regenerates them", stopPosition - end);
-                    putHeader(recording, end);
-                    archive.truncateRecording(recordingId, end);
-                }
+                LOG.info("truncating {} bytes of torn events; log replay regenerates them", stopPosition - end);
+                putHeader(recording, end);
+                archive.truncateRecording(recordingId, end);
             }
         }
     }

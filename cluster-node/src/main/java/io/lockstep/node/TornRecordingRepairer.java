@@ -11,6 +11,8 @@ import io.lockstep.service.SegmentFiles;
 import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +33,7 @@ import java.util.List;
  */
 final class TornRecordingRepairer
 {
+    private static final Logger LOG = LoggerFactory.getLogger(TornRecordingRepairer.class);
     private static final String CATALOG = "archive.catalog";
     private static final int PAGE_LENGTH = 4096;
     private static final Checksum CHECKSUM = Checksums.crc32c();
@@ -108,7 +111,7 @@ final class TornRecordingRepairer
             if (end <= frames.capacity() && isTorn(frames, frame, (int)end) &&
                 isEmpty(frames, (int)end, frames.capacity()))
             {
-                NodeLog.LOG.info("erasing a torn frame at the end of recording {}", recording.recordingId());
+                LOG.info("erasing a torn frame at the end of recording {}", recording.recordingId());
                 frames.setMemory(frame, (int)end - frame, (byte)0);
             }
         }

@@ -3,6 +3,8 @@ package io.lockstep.node;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.util.Collections;
@@ -19,6 +21,8 @@ import java.util.TreeMap;
  */
 final class UncommittedLogTruncator
 {
+    private static final Logger LOG = LoggerFactory.getLogger(UncommittedLogTruncator.class);
+
     private UncommittedLogTruncator()
     {
     }
@@ -27,9 +31,9 @@ final class UncommittedLogTruncator
     static Map<Long, Long> terms(final File clusterDir)
     {
         final Map<Long, Long> terms = new TreeMap<>();
-        if (new File(clusterDir, RecordingLog.RECORDING_LOG_FILE_NAME).exists())
+        if (RecordingLogFile.exists(clusterDir))
         {
-            try (RecordingLog recordingLog = new RecordingLog(clusterDir, false))
+            try (RecordingLog recordingLog = RecordingLogFile.open(clusterDir))
             {
                 recordingLog.entries().stream()
                     .filter((entry) -> RecordingLog.ENTRY_TYPE_TERM == entry.type && entry.isValid)
@@ -52,32 +56,12 @@ final class UncommittedLogTruncator
     }
 
     /**
-     * Truncates the log if a peer knows a later leadership term. The archive must be running.
+     * Truncates the log if a peer knows a later leadership term. Call this before the consensus module starts.
      *
+     * @param others the {@link #terms} of each peer; empty for a peer that does not answer.
      * @return the number of bytes removed.
      */
-    static long truncate(final NodeConfiguration configuration, final NodeContexts contexts)
-    {
-        final List<Map<Long, Long>> others = configuration.members().stream()
-            .filter((member) -> member != configuration.self())
-            .map((member) -> PeerHttpClient.numbers(PeerHttpClient.get(member, "/terms"))).toList();
-        if (others.stream().allMatch(Map::isEmpty))
-        {
-            return 0;
-        }
-        try (AeronArchive archive = AeronArchive.connect(contexts.localArchive()))
-        {
-            final long length = truncate(contexts.clusterDir(), archive, others);
-            if (length > 0)
-            {
-                NodeLog.LOG.info("truncated {} uncommitted bytes from the log", length);
-            }
-            return length;
-        }
-    }
-
-    private static long truncate(
-        final File clusterDir, final AeronArchive archive, final List<Map<Long, Long>> others)
+    static long truncate(final File clusterDir, final AeronArchive archive, final List<Map<Long, Long>> others)
     {
         final Map<Long, Long> own = terms(clusterDir);
         final long lastTerm = own.keySet().stream().mapToLong(Long::longValue).max().orElse(Long.MAX_VALUE);
@@ -93,17 +77,18 @@ final class UncommittedLogTruncator
         if (length > 0)
         {
             archive.truncateRecording(recordingId, end);
+            LOG.info("truncated {} uncommitted bytes from the log", length);
         }
         return Math.max(0, length);
     }
 
     private static long lastRecordingId(final File clusterDir)
     {
-        if (!new File(clusterDir, RecordingLog.RECORDING_LOG_FILE_NAME).exists())
+        if (!RecordingLogFile.exists(clusterDir))
         {
             return Aeron.NULL_VALUE;
         }
-        try (RecordingLog recordingLog = new RecordingLog(clusterDir, false))
+        try (RecordingLog recordingLog = RecordingLogFile.open(clusterDir))
         {
             return recordingLog.findLastTermRecordingId();
         }

@@ -23,23 +23,26 @@ final class ClusterSnapshotTaker extends SnapshotTaker
     private static final long CONSENSUS_MODULE = 1;
     private static final long SERVICE = 2;
 
-    private final LogCheckpoint mark;
+    private final long logPosition;
+    private final long leadershipTermId;
     private final int appVersion;
 
     ClusterSnapshotTaker(
         final ExclusivePublication publication,
         final IdleStrategy idleStrategy,
-        final LogCheckpoint mark,
+        final long logPosition,
+        final long leadershipTermId,
         final int appVersion)
     {
         super(publication, idleStrategy, null);
-        this.mark = mark;
+        this.logPosition = logPosition;
+        this.leadershipTermId = leadershipTermId;
         this.appVersion = appVersion;
     }
 
     void take(final ConsensusModuleState state)
     {
-        markBegin(CONSENSUS_MODULE, mark.logPosition(), mark.leadershipTermId(), 0, TimeUnit.NANOSECONDS, appVersion);
+        markBegin(CONSENSUS_MODULE, logPosition, leadershipTermId, 0, TimeUnit.NANOSECONDS, appVersion);
         final ExpandableArrayBuffer module = new ExpandableArrayBuffer();
         offer(module, 0, messageHeaderEncoder.encodedLength() + new ConsensusModuleEncoder()
             .wrapAndApplyHeader(module, 0, messageHeaderEncoder)
@@ -56,7 +59,7 @@ final class ClusterSnapshotTaker extends SnapshotTaker
             .logServiceSessionId(state.logServiceSessionId())
             .pendingMessageCapacity(0)
             .serviceId(0).encodedLength());
-        markEnd(CONSENSUS_MODULE, mark.logPosition(), mark.leadershipTermId(), 0, TimeUnit.NANOSECONDS, appVersion);
+        markEnd(CONSENSUS_MODULE, logPosition, leadershipTermId, 0, TimeUnit.NANOSECONDS, appVersion);
     }
 
     private void take(final ConsensusModuleState.Session session)
@@ -85,7 +88,7 @@ final class ClusterSnapshotTaker extends SnapshotTaker
     /** Writes the client sessions, which the service container puts before the service's own records. */
     void takeSessions(final Iterable<ClientSession> sessions)
     {
-        markBegin(SERVICE, mark.logPosition(), mark.leadershipTermId(), 0, TimeUnit.NANOSECONDS, appVersion);
+        markBegin(SERVICE, logPosition, leadershipTermId, 0, TimeUnit.NANOSECONDS, appVersion);
         for (final ClientSession session : sessions)
         {
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -97,6 +100,6 @@ final class ClusterSnapshotTaker extends SnapshotTaker
                 .putEncodedPrincipal(session.encodedPrincipal(), 0, session.encodedPrincipal().length);
             offer(buffer, 0, messageHeaderEncoder.encodedLength() + encoder.encodedLength());
         }
-        markEnd(SERVICE, mark.logPosition(), mark.leadershipTermId(), 0, TimeUnit.NANOSECONDS, appVersion);
+        markEnd(SERVICE, logPosition, leadershipTermId, 0, TimeUnit.NANOSECONDS, appVersion);
     }
 }

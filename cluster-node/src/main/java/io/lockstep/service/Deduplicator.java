@@ -79,9 +79,8 @@ final class Deduplicator
         command.verdict.accountId = decoder.accountId();
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
         // Money commands are also matched by their fields, because a caller may retry under another key.
-        hasOwnKey = core.featureLevel() >= VerdictStore.FEATURE_LEVEL && (!isKeyed ||
-        Scope.MONEY == identity.scope()) &&
-            hashFields(decoder, buffer);
+        hasOwnKey = core.featureLevel() >= VerdictStore.FEATURE_LEVEL &&
+            (!isKeyed || Scope.MONEY == identity.scope()) && hashFields(decoder, buffer);
         isEvicted = false;
         if (isKeyed)
         {

@@ -68,15 +68,7 @@ public final class EventFsyncWorker implements AutoCloseable
      */
     void beginUnsynced(final Runnable begin)
     {
-        archiveSyncLevel.accept(0);
-        try
-        {
-            begin.run();
-        }
-        finally
-        {
-            archiveSyncLevel.accept(syncLevel);
-        }
+        SyncLevelOverride.beginUnsynced(archiveSyncLevel, syncLevel, begin);
     }
 
     /** Starts fsyncing the recording from its current position. */

@@ -27,7 +27,7 @@ import static org.agrona.UnsafeApi.putLong;
  * <p>
  * Allocates nothing per event.
  */
-final class EventPublisher
+final class EventPublisher implements EventStreamState
 {
     static final int BODY_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int INDEX_IN_COMMAND_OFFSET = BODY_OFFSET + EventHeaderEncoder.indexInCommandEncodingOffset();
@@ -70,8 +70,8 @@ final class EventPublisher
         counters = status.counters();
     }
 
-    /** Restores the replicated fields from a snapshot. */
-    void restore(
+    @Override
+    public void restore(
         final long eventSeq, final long eventPosition, final long chainHash, final long leadershipTermId)
     {
         this.eventSeq = eventSeq;
@@ -80,7 +80,8 @@ final class EventPublisher
         this.leadershipTermId = leadershipTermId;
     }
 
-    void restoreAcknowledged(final long ackedEventSeq, final long ackedPosition)
+    @Override
+    public void restoreAcknowledged(final long ackedEventSeq, final long ackedPosition)
     {
         this.ackedEventSeq = ackedEventSeq;
         this.ackedPosition = ackedPosition;
@@ -154,32 +155,38 @@ final class EventPublisher
         }
     }
 
-    long eventSeq()
+    @Override
+    public long eventSeq()
     {
         return eventSeq;
     }
 
-    long eventPosition()
+    @Override
+    public long eventPosition()
     {
         return eventPosition;
     }
 
-    long chainHash()
+    @Override
+    public long chainHash()
     {
         return chainHash;
     }
 
-    long leadershipTermId()
+    @Override
+    public long leadershipTermId()
     {
         return leadershipTermId;
     }
 
-    long ackedEventSeq()
+    @Override
+    public long ackedEventSeq()
     {
         return ackedEventSeq;
     }
 
-    long ackedPosition()
+    @Override
+    public long ackedPosition()
     {
         return ackedPosition;
     }

@@ -55,8 +55,8 @@ public final class ExchangeClusteredService implements ClusteredService
     /** @param between lets tests insert a listener between the core and the event publishers. */
     public ExchangeClusteredService(final NodeStatus status, final UnaryOperator<ExchangeEvents> between)
     {
-        this(status, between, (cluster, eventPosition) -> new EventRecording(cluster, eventPosition,
-            EventFsyncWorker.NONE));
+        this(status, between,
+            (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, EventFsyncWorker.NONE));
     }
 
     /** @param recordings opens the event stream, which need not be a recording of this node. */

@@ -1,10 +1,6 @@
 package io.lockstep.service;
 
-import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
-import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.command.MoveOrder;
 import io.lockstep.core.types.RejectCode;
@@ -15,11 +11,7 @@ import io.lockstep.sbe.client.MoveOrderDecoder;
 import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
-import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
-
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Peeks at the next commands in the log buffer, so that the core can prefetch their data. On a busy or catching-up node
@@ -30,8 +22,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class LogPrefetcher
 {
-    private static final int MESSAGE_OFFSET = DataHeaderFlyweight.HEADER_LENGTH + AeronCluster.SESSION_HEADER_LENGTH;
-
     private final CommandDecoder decoder = new CommandDecoder();
     private final OrderCommandDecoder messages = new OrderCommandDecoder();
     private final CommandPrefetcher lookahead;
@@ -67,9 +57,9 @@ final class LogPrefetcher
      */
     int prefetch(final DirectBuffer buffer, final int offset)
     {
-        final int firstLength = frameLength(buffer, offset);
-        final int next = offset + BitUtil.align(firstLength, FrameDescriptor.FRAME_ALIGNMENT);
-        if (0 == firstLength || 0 == frameLength(buffer, next))
+        final int firstLength = LogFrameReader.frameLength(buffer, offset);
+        final int next = LogFrameReader.nextFrame(offset, firstLength);
+        if (0 == firstLength || 0 == LogFrameReader.frameLength(buffer, next))
         {
             return 0;
         }
@@ -77,7 +67,7 @@ final class LogPrefetcher
         for (int i = 0; i < CommandPrefetcher.MAX_COMMANDS; i++)
         {
             // Read the length only once. It may change at any time, and the checked value must be the used one.
-            final int length = frameLength(buffer, at);
+            final int length = LogFrameReader.frameLength(buffer, at);
             if (0 == length)
             {
                 break;
@@ -86,31 +76,18 @@ final class LogPrefetcher
             {
                 prefetchCommand(buffer, decoder.body());
             }
-            at += BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT);
+            at = LogFrameReader.nextFrame(at, length);
         }
         lookahead.read();
         return at - next;
     }
 
-    /** Length of the frame at this offset, or 0 when there is no complete frame. */
-    private static int frameLength(final DirectBuffer buffer, final int offset)
-    {
-        final int room = buffer.capacity() - offset;
-        if (room < DataHeaderFlyweight.HEADER_LENGTH)
-        {
-            return 0;
-        }
-        final int length = buffer.getInt(offset, LITTLE_ENDIAN);
-        return length < DataHeaderFlyweight.HEADER_LENGTH || length > room ? 0 : length;
-    }
-
     /** Whether the frame holds a valid client command. */
     private boolean isCommand(final DirectBuffer buffer, final int offset, final int frameLength)
     {
-        return frameLength >= MESSAGE_OFFSET && SessionMessageHeaderDecoder.TEMPLATE_ID == buffer.getShort(
-            offset + DataHeaderFlyweight.HEADER_LENGTH + MessageHeaderDecoder.templateIdEncodingOffset(),
-            LITTLE_ENDIAN) &&
-            RejectCode.NONE == decoder.wrap(buffer, offset + MESSAGE_OFFSET, frameLength - MESSAGE_OFFSET) &&
+        final int message = LogFrameReader.MESSAGE_OFFSET;
+        return LogFrameReader.isSessionMessage(buffer, offset, frameLength) &&
+            RejectCode.NONE == decoder.wrap(buffer, offset + message, frameLength - message) &&
             (CommandKind.IDEMPOTENT_COMMAND != decoder.kind() || RejectCode.NONE == decoder.unwrap(buffer));
     }
 

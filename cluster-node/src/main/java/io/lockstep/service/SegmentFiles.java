@@ -78,7 +78,13 @@ public record SegmentFiles(Path archiveDir, long recordingId, long startPosition
     /** The path of the segment with this base position. The file may not exist. */
     public Path file(final long begin)
     {
-        return archiveDir.resolve(recordingId + "-" + begin + ".rec");
+        return archiveDir.resolve(name(recordingId, begin));
+    }
+
+    /** The archive's file name for the segment with this base position. */
+    public static String name(final long recordingId, final long begin)
+    {
+        return recordingId + "-" + begin + ".rec";
     }
 
     private static void force(final Path file) throws IOException

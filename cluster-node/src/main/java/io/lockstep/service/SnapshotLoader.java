@@ -79,7 +79,7 @@ final class SnapshotLoader implements FragmentHandler
     private final SnapshotEndDecoder snapshotEnd = new SnapshotEndDecoder();
     private final RequestId requestId = new RequestId();
     private final StateRestorer restore;
-    private final EventPublisher events;
+    private final EventStreamState events;
     private final Verdict verdict = new Verdict();
     private final List<VerdictLog> verdictLogs;
     private int restoredLogCount;
@@ -87,7 +87,7 @@ final class SnapshotLoader implements FragmentHandler
     private boolean hasBegun;
     private boolean hasEnded;
 
-    SnapshotLoader(final ExchangeStateMachine core, final EventPublisher events, final VerdictStore verdicts)
+    SnapshotLoader(final ExchangeStateMachine core, final EventStreamState events, final VerdictStore verdicts)
     {
         this.verdictLogs = verdicts.logs();
         this.restore = core.restore();

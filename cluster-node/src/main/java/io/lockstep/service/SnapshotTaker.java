@@ -79,7 +79,7 @@ final class SnapshotTaker implements StateVisitor
         this.sink = sink;
     }
 
-    void take(final ExchangeStateMachine core, final EventPublisher events, final VerdictStore verdicts)
+    void take(final ExchangeStateMachine core, final EventStreamState events, final VerdictStore verdicts)
     {
         claim(SnapshotBeginEncoder.BLOCK_LENGTH);
         snapshotBegin.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class VerdictStore
 {
     /** Verdicts are stored from this feature level on. */
-    static final int FEATURE_LEVEL = CommandKind.LEVEL_5;
+    static final int FEATURE_LEVEL = 5;
     /** The number of verdicts that each log holds. */
     static final int CAPACITY = 1 << 19;
     /** Exceeds the sum of the gateway's maximum recvWindow and its reply timeout. */

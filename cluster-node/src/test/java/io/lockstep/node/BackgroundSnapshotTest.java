@@ -193,7 +193,7 @@ class BackgroundSnapshotTest
             try
             {
                 return Files.readString(Path.of("/proc", Long.toString(maker.pid()), "autogroup"))
-                    .endsWith(" nice " + SnapshotProcess.NICENESS + '\n');
+                    .endsWith(" nice " + SnapshotJob.NICENESS + '\n');
             }
             catch (final IOException ex)
             {

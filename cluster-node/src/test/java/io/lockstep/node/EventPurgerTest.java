@@ -10,7 +10,6 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.lockstep.node.NodeConfiguration.Upkeep;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.testing.Await;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -126,7 +125,9 @@ class EventPurgerTest
 
     private void purge(final long unneededPosition, final Duration retention)
     {
-        new EventPurger(folder.resolve("archive").toFile(), this::client, () -> unneededPosition, retention).purge();
+        new EventPurger(
+            folder.resolve("archive").toFile(), () -> AeronArchive.connect(client()), () -> unneededPosition,
+            retention).purge();
     }
 
     @Test
@@ -158,7 +159,7 @@ class EventPurgerTest
     {
         fill(2L * FILE_LENGTH);
 
-        purge(2L * FILE_LENGTH, Upkeep.FOR_EVER);
+        purge(2L * FILE_LENGTH, EventPurger.FOR_EVER);
 
         assertEquals(0, archive.getStartPosition(recordingId));
     }

@@ -2,8 +2,6 @@ package io.lockstep.node;
 
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.archive.client.ArchiveException;
-import io.aeron.cluster.client.ClusterException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,7 +12,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.Properties;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class NodeContextsTest
@@ -35,16 +32,6 @@ class NodeContextsTest
         properties.setProperty("principals.file", principals.toString());
         return new NodeContexts(NodeConfiguration.of(properties), Principals.read(principals), new AgentThreadTracker(),
             (error) -> {}, () -> {});
-    }
-
-    @Test
-    void shouldTellAFailedSnapshotFromOtherErrors()
-    {
-        assertTrue(NodeContexts.isOfSnapshot(new ArchiveException("no space", ArchiveException.STORAGE_SPACE)));
-        assertTrue(NodeContexts.isOfSnapshot(new ClusterException("recording stopped unexpectedly: 2")));
-        assertTrue(NodeContexts.isOfSnapshot(new ClusterException("publication is not connected")));
-        assertFalse(NodeContexts.isOfSnapshot(new ClusterException("unexpected close")));
-        assertFalse(NodeContexts.isOfSnapshot(new IllegalStateException()));
     }
 
     /** Each of the three can end the session, and the node with it: the archive, and its two clients in the node. */

@@ -2,6 +2,7 @@ package io.lockstep.node;
 
 import io.lockstep.service.Principal;
 import io.lockstep.service.Role;
+import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +79,7 @@ class PrincipalsTest
     void shouldNameThePrincipalThatIsWrong(final String text)
     {
         final String message = assertThrows(
-            ConfigurationException.class, () -> read(NODE + text.replace("=S", "=" + SECRET))).getMessage();
+            SettingsException.class, () -> read(NODE + text.replace("=S", "=" + SECRET))).getMessage();
         assertTrue(message.startsWith("principal.x"), message);
         assertFalse(message.contains(SECRET), message);
     }
@@ -92,14 +93,14 @@ class PrincipalsTest
             "principal.t.accounts: account ids must be at most 9007199254740991, not 9007199254740992 (" +
                 dir.resolve("principals") + ", line 5)",
             assertThrows(
-                ConfigurationException.class, () -> read(NODE + trader + "9007199254740992,7")).getMessage());
+                SettingsException.class, () -> read(NODE + trader + "9007199254740992,7")).getMessage());
     }
 
     @Test
     void shouldInsistOnTheNodesOwnPrincipal()
     {
         assertThrows(
-            ConfigurationException.class, () -> read("principal.x.roles=ADMIN\nprincipal.x.secret=" + SECRET));
+            SettingsException.class, () -> read("principal.x.roles=ADMIN\nprincipal.x.secret=" + SECRET));
     }
 
     @Test
@@ -108,7 +109,7 @@ class PrincipalsTest
         read(NODE);
         final Path file = dir.resolve("principals");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertThrows(ConfigurationException.class, () -> Principals.read(file));
+        assertThrows(SettingsException.class, () -> Principals.read(file));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.lockstep.node;
 
-import io.lockstep.service.SnapshotFailedException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.Test;
@@ -12,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 class RejectedRecordingGuardTest
 {
     private long nowNs = -3;
-    private final RejectedRecordingGuard refused = new RejectedRecordingGuard(() -> nowNs);
+    private final RejectedRecordingGuard refused = new RejectedRecordingGuard(() -> nowNs, IllegalStateException::new);
     private final IdleStrategy idle = refused.runWith(NoOpIdleStrategy.INSTANCE);
 
     private void waitLong()
@@ -27,7 +26,7 @@ class RejectedRecordingGuardTest
         waitLong();
         refused.onRejected();
         idle.idle();
-        assertThrows(SnapshotFailedException.class, this::waitLong);
+        assertThrows(IllegalStateException.class, this::waitLong);
         // The service tells the consensus module that there is no snapshot, and may have to wait for that.
         waitLong();
     }

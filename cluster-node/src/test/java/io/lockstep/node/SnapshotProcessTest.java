@@ -110,8 +110,9 @@ class SnapshotProcessTest
             final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
             for (int round = 0; round < 3; round++)
             {
-                final SnapshotJob older =
-                    SnapshotJob.of(configuration, clusterDir, new LogCheckpoint(0, 0, 0, 0, 0, 0));
+                final SnapshotJob older = SnapshotJob.of(
+                    configuration.aeronDirectoryName(), configuration.principalsFile(), clusterDir,
+                    new LogCheckpoint(0, 0, 0, 0, 0, 0));
                 assertEquals(round > 0, older.hasOlderSnapshot());
                 commands.send(client, COMMANDS);
                 final RecordingLog.Entry taken = takeSnapshot();
@@ -125,8 +126,8 @@ class SnapshotProcessTest
                     frames(made.get(0)).toArray(), "consensus module, seed " + seed);
                 assertArrayEquals(service.toArray(), frames(made.get(1)).toArray(), "service, seed " + seed);
 
-                final LogCheckpoint other =
-                    new LogCheckpoint(mark.logPosition(), mark.timeNs(), mark.leadershipTermId(),
+                final LogCheckpoint other = new LogCheckpoint(
+                    mark.logPosition(), mark.timeNs(), mark.leadershipTermId(),
                     mark.eventSeq(), mark.eventPosition(), mark.chainHash() + 1);
                 assertThrows(RuntimeException.class, () -> SnapshotProcess.make(jobTo(older, other), made::add));
                 assertEquals(2, made.size(), "nothing is recorded when the node came to another state");

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.testing.TestClient;
@@ -81,9 +82,9 @@ class UncommittedLogTruncatorTest
             });
         final MediaDriver mediaDriver = MediaDriver.launch(contexts.mediaDriver());
         final Archive archive = Archive.launch(contexts.archive());
-        try
+        try (AeronArchive client = contexts.connectArchive())
         {
-            return UncommittedLogTruncator.truncate(configuration, contexts);
+            return UncommittedLogTruncator.truncate(contexts.clusterDir(), client, contexts.peerTerms());
         }
         finally
         {
