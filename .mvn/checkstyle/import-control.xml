@@ -20,6 +20,9 @@
     <subpackage name="book"><disallow class="io\.lockstep\.core\.([A-Z]|(command|order)\.).*" regex="true"/></subpackage>
     <subpackage name="order"><disallow class="io\.lockstep\.core\.([A-Z]|command\.).*" regex="true"/></subpackage>
   </subpackage>
+  <subpackage name="aeronpatch">
+    <disallow pkg="io.lockstep.(service|node)" regex="true"/>
+  </subpackage>
   <subpackage name="service">
     <disallow pkg="io.lockstep.node"/>
   </subpackage>

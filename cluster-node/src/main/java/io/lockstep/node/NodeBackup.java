@@ -2,6 +2,7 @@ package io.lockstep.node;
 
 import io.aeron.archive.Archive;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.node.storage.NodeRebuilder;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package io.lockstep.node;
 
 import io.aeron.CommonContext;
+import io.lockstep.node.security.Principals;
+import io.lockstep.node.storage.EventPurger;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;

@@ -15,9 +15,23 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.aeronpatch.CanvassPositionLimiter;
+import io.lockstep.aeronpatch.ConsensusThreadExecutor;
+import io.lockstep.aeronpatch.DatagramGuard;
+import io.lockstep.aeronpatch.EndOfStreamInjector;
+import io.lockstep.aeronpatch.ErrorClassifier;
+import io.lockstep.aeronpatch.OrderedNominationDelay;
+import io.lockstep.aeronpatch.RejectedRecordingGuard;
+import io.lockstep.aeronpatch.SetupFrameResender;
+import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.node.security.ArchiveAuthorisation;
+import io.lockstep.node.security.ChallengeAuthenticator;
+import io.lockstep.node.security.ClusterAuthorisation;
+import io.lockstep.node.security.Principals;
+import io.lockstep.node.storage.StorageContext;
 import io.lockstep.service.EventFsyncWorker;
-import io.lockstep.service.SnapshotFailedException;
+import io.lockstep.service.snapshot.SnapshotFailedException;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
@@ -170,7 +184,7 @@ final class NodeContexts implements StorageContext
             .replicationChannel(replicationChannel())
             .archiveClientContext(new AeronArchive.Context()
                 .controlResponseChannel(replicationChannel())
-                .credentialsSupplier(ownKey(principals)))
+                .credentialsSupplier(principals.nodeCredentials()))
             .authenticatorSupplier(() -> new ChallengeAuthenticator(principals))
             .authorisationServiceSupplier(() -> ArchiveAuthorisation.INSTANCE)
             .threadingMode(ArchiveThreadingMode.SHARED)
@@ -296,7 +310,7 @@ final class NodeContexts implements StorageContext
             .catchupEndpoint(configuration.self().host() + ":0")
             .archiveContext(localArchive())
             .clusterArchiveContext(remoteArchive(configuration.self().archiveEndpoint()))
-            .credentialsSupplier(ownKey(principals))
+            .credentialsSupplier(principals.nodeCredentials())
             .eventsListener(listener)
             .errorHandler(errorHandler);
     }
@@ -333,7 +347,7 @@ final class NodeContexts implements StorageContext
             .controlRequestChannel(udp(endpoint))
             .controlResponseChannel(replicationChannel())
             .messageTimeoutNs(ARCHIVE_TIMEOUT_NS)
-            .credentialsSupplier(ownKey(principals));
+            .credentialsSupplier(principals.nodeCredentials());
     }
 
     @Override
@@ -356,14 +370,8 @@ final class NodeContexts implements StorageContext
             .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
             .controlResponseChannel(AeronArchive.Configuration.localControlChannel())
             .messageTimeoutNs(ARCHIVE_TIMEOUT_NS)
-            .credentialsSupplier(ownKey(principals))
+            .credentialsSupplier(principals.nodeCredentials())
             .lock(NoOpLock.INSTANCE);
-    }
-
-    private static ChallengeResponse ownKey(final Principals principals)
-    {
-        final String id = Principals.NODE_PRINCIPAL_ID;
-        return new ChallengeResponse(id, principals.get(id).secret());
     }
 
     private static String udp(final String endpoint)

@@ -1,8 +1,9 @@
 package io.lockstep.node;
 
 import io.aeron.exceptions.AeronException;
+import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.service.NodeStatus;
-import io.lockstep.service.SnapshotFailedException;
+import io.lockstep.service.snapshot.SnapshotFailedException;
 import org.agrona.ErrorHandler;
 
 import java.util.function.BooleanSupplier;

@@ -7,6 +7,7 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;

@@ -9,6 +9,7 @@ import io.aeron.cluster.TimerService;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
+import io.lockstep.aeronpatch.DeadlineTimerService;
 import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.service.ExchangeClusteredService;

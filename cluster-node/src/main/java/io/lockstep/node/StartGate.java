@@ -1,6 +1,8 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.node.storage.StorageContext;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,9 @@ package io.lockstep.node;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.service.NodeStatus;
 
 import java.io.File;

@@ -20,6 +20,7 @@ import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.service.codec.AsciiFields;
 import org.agrona.DirectBuffer;
 
 /**

@@ -1,5 +1,7 @@
 package io.lockstep.service;
 
+import io.lockstep.service.verdict.Verdict;
+
 /** Holds the command being processed, for its events and replies to refer to. The object is reused. */
 final class CommandContext
 {

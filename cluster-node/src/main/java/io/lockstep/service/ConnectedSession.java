@@ -2,6 +2,7 @@ package io.lockstep.service;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
+import io.lockstep.aeronpatch.ReplyBacklog;
 
 /**
  * A client session with its principal.

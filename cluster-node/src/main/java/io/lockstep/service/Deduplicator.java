@@ -8,6 +8,10 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.service.CommandIdentity.Scope;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.verdict.Verdict;
+import io.lockstep.service.verdict.VerdictLog;
+import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Sends replies to client sessions without blocking. Replies to a back-pressured session are queued and sent between
- * commands. A session whose backlog exceeds {@link ReplyBacklog#MAX_BYTES} is closed through the log.
+ * commands. A session whose backlog exceeds {@code ReplyBacklog.MAX_BYTES} is closed through the log.
  * <p>
  * Replicated state never depends on whether a reply was sent, because followers send none.
  */

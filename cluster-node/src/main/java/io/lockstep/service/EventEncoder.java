@@ -46,8 +46,12 @@ import io.lockstep.sbe.event.OrderReplacedEncoder;
 import io.lockstep.sbe.event.OrderTriggeredEncoder;
 import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.codec.EventLayoutCheck;
+import io.lockstep.service.codec.EventWordPacker;
+import io.lockstep.service.codec.WireValues;
 
-import static io.lockstep.service.EventWordPacker.join;
+import static io.lockstep.service.codec.EventWordPacker.join;
 import static org.agrona.UnsafeApi.putLong;
 
 /**

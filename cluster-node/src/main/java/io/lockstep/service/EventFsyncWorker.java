@@ -1,6 +1,8 @@
 package io.lockstep.service;
 
 import io.aeron.archive.client.AeronArchive;
+import io.lockstep.aeronpatch.SegmentFiles;
+import io.lockstep.aeronpatch.SyncLevelOverride;
 import io.lockstep.core.types.Invariants;
 import org.agrona.ErrorHandler;
 

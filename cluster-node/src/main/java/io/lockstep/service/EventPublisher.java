@@ -7,13 +7,14 @@ import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
+import io.lockstep.service.snapshot.EventStreamState;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-import static io.lockstep.service.EventWordPacker.join;
+import static io.lockstep.service.codec.EventWordPacker.join;
 import static org.agrona.UnsafeApi.putLong;
 
 /**

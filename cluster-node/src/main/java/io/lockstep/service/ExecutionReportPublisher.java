@@ -32,6 +32,9 @@ import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.codec.WireValues;
+import io.lockstep.service.verdict.Verdict;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.ByteOrder;

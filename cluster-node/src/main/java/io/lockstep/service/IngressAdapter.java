@@ -46,6 +46,8 @@ import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 
 /**

@@ -1,6 +1,7 @@
 package io.lockstep.service;
 
 import io.aeron.logbuffer.Header;
+import io.lockstep.aeronpatch.LogFrameReader;
 import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.command.MoveOrder;
 import io.lockstep.core.types.RejectCode;

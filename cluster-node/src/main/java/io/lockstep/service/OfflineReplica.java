@@ -2,6 +2,8 @@ package io.lockstep.service;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
+import io.lockstep.aeronpatch.ClusterLogReplayer;
+import io.lockstep.service.snapshot.SnapshotSink;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 

@@ -27,6 +27,7 @@ import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.service.codec.AsciiFields;
 import org.agrona.DirectBuffer;
 
 import java.util.Arrays;

@@ -24,6 +24,9 @@ import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.codec.WireValues;
+import io.lockstep.service.verdict.Verdict;
 import org.agrona.ExpandableArrayBuffer;
 
 /**

@@ -3,6 +3,8 @@ package io.lockstep.node;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.lockstep.node.security.Principals;
+import io.lockstep.node.storage.SnapshotJob;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;

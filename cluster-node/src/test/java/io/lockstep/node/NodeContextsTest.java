@@ -2,6 +2,7 @@ package io.lockstep.node;
 
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
+import io.lockstep.node.security.Principals;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

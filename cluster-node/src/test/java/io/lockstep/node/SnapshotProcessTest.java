@@ -4,6 +4,8 @@ import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.node.security.Principals;
+import io.lockstep.node.storage.SnapshotJob;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.service.LogCheckpoint;

@@ -3,6 +3,8 @@ package io.lockstep.node;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.node.security.Principals;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;

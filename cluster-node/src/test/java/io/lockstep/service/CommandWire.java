@@ -57,6 +57,7 @@ import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.service.codec.AsciiFields;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.Arrays;

@@ -2,6 +2,7 @@ package io.lockstep.service;
 
 import io.aeron.Publication;
 import io.aeron.cluster.service.ClientSession;
+import io.lockstep.aeronpatch.ReplyBacklog;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.testing.Await;

@@ -6,6 +6,7 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,8 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
+import io.lockstep.service.snapshot.SnapshotLoader;
+import io.lockstep.service.snapshot.SnapshotTaker;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;

@@ -6,7 +6,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.exceptions.AeronException;
 import io.lockstep.core.ExchangeEvents;
-import io.lockstep.node.ChallengeResponse;
+import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;

@@ -1,7 +1,7 @@
 package io.lockstep.system;
 
 import io.aeron.cluster.client.AeronCluster;
-import io.lockstep.node.ChallengeResponse;
+import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;

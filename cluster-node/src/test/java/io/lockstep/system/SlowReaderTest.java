@@ -1,7 +1,7 @@
 package io.lockstep.system;
 
 import io.aeron.cluster.client.AeronCluster;
-import io.lockstep.node.ChallengeResponse;
+import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;

@@ -12,7 +12,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.lockstep.node.ChallengeResponse;
+import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.service.NodeStatus;
 

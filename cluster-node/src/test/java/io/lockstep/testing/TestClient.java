@@ -6,7 +6,7 @@ import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.AdminResponseCode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
-import io.lockstep.node.ChallengeResponse;
+import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;

@@ -204,7 +204,8 @@ final class Causes
     private void failNowAndThen()
     {
         final String text = "        if (!isSound(header.streamId(), buffer, length))";
-        exchange.restart(follower(), PlantedFault.plant("cluster-node", "io/lockstep/node/DatagramGuard.java", text,
+        exchange.restart(follower(), PlantedFault.plant(
+            "cluster-node", "io/lockstep/aeronpatch/DatagramGuard.java", text,
             "        if (0 == System.nanoTime() % 100) { throw new IllegalStateException(\"planted\"); }\n" + text,
             folder("failing-node")));
     }

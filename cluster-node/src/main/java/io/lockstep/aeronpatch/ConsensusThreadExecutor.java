@@ -1,0 +1,66 @@
+package io.lockstep.aeronpatch;
+
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Runs short tasks on the consensus module's thread between duty cycles. Only that thread may modify Aeron's recording
+ * log, because it caches the log in memory. Any thread may submit a task, but only one at a time.
+ */
+public final class ConsensusThreadExecutor
+{
+    private static final long TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
+
+    private final AtomicReference<FutureTask<Void>> next = new AtomicReference<>();
+
+    /** Wraps the consensus module's idle strategy so that it runs the pending task first. */
+    public IdleStrategy runWith(final IdleStrategy idleStrategy)
+    {
+        return new DutyCycleHook(this::runNext, idleStrategy);
+    }
+
+    private void runNext()
+    {
+        // Read before the atomic write, because there is rarely a task.
+        if (null != next.get())
+        {
+            final FutureTask<Void> task = next.getAndSet(null);
+            if (null != task)
+            {
+                task.run();
+            }
+        }
+    }
+
+    /**
+     * Runs a short task and waits for it to complete.
+     *
+     * @throws IllegalStateException if the task fails or the consensus module does not run it in time.
+     */
+    void run(final Runnable action) throws InterruptedException
+    {
+        final FutureTask<Void> task = new FutureTask<>(action, null);
+        next.set(task);
+        try
+        {
+            task.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        }
+        catch (final TimeoutException ex)
+        {
+            // Cancellation fails only if the task has completed meanwhile, and then its effect stands.
+            if (task.cancel(false))
+            {
+                throw new IllegalStateException("timed out waiting for the consensus module to run a task", ex);
+            }
+        }
+        catch (final ExecutionException ex)
+        {
+            throw new IllegalStateException(ex.getCause().toString(), ex);
+        }
+    }
+}

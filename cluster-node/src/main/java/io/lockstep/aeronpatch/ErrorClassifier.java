@@ -1,0 +1,37 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.archive.client.ArchiveException;
+import io.aeron.cluster.client.ClusterException;
+
+import java.util.regex.Pattern;
+
+/** Recognises Aeron errors that a node survives. Aeron gives them no type or code, so their messages are matched. */
+public final class ErrorClassifier
+{
+    private static final Pattern BROKEN_RECORDING =
+        Pattern.compile("recording stopped unexpectedly|publication is (not connected|closed)");
+
+    private ErrorClassifier()
+    {
+    }
+
+    /**
+     * Whether an error of the service container means that the archive rejected or aborted a snapshot's recording. Any
+     * other archive failure in the service stops the node before it gets here.
+     */
+    public static boolean isSnapshotFailure(final Throwable serviceError)
+    {
+        return serviceError instanceof ArchiveException || serviceError instanceof ClusterException &&
+            BROKEN_RECORDING.matcher(serviceError.getMessage()).find();
+    }
+
+    /**
+     * Aeron Cluster reuses one session id for a follower's catch-up replay. If a busy follower times out and retries,
+     * the retry is rejected until the earlier stream has closed. This is harmless.
+     */
+    public static boolean isCatchUpRetry(final Throwable error)
+    {
+        final String message = String.valueOf(error.getMessage());
+        return message.contains("clashing sessionId") && message.contains("alias=catchup");
+    }
+}

@@ -1,0 +1,50 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+
+/**
+ * Registers a snapshot that Aeron did not take with the running consensus module, by appending it to the recording log
+ * as Aeron would. Any thread may use it, but only one at a time.
+ */
+public final class SnapshotRegistrar
+{
+    private final ConsensusModule.Context consensusModule;
+    private final ConsensusThreadExecutor executor;
+
+    public SnapshotRegistrar(final ConsensusModule.Context consensusModule, final ConsensusThreadExecutor executor)
+    {
+        this.consensusModule = consensusModule;
+        this.executor = executor;
+    }
+
+    /** Appends both parts of a snapshot, and syncs the recording log at the consensus module's sync level. */
+    public void append(
+        final long consensusRecordingId,
+        final long serviceRecordingId,
+        final long leadershipTermId,
+        final long logPosition,
+        final long timeNs) throws InterruptedException
+    {
+        final RecordingLog recordingLog = consensusModule.recordingLog();
+        executor.run(() ->
+        {
+            final long termBasePosition = recordingLog.getTermEntry(leadershipTermId).termBaseLogPosition;
+            // Aeron's order: the service first, because the consensus module's entry makes the snapshot valid.
+            recordingLog.appendSnapshot(
+                serviceRecordingId, leadershipTermId, termBasePosition, logPosition, timeNs,
+                ClusteredServiceContainer.Configuration.SERVICE_ID_DEFAULT);
+            recordingLog.appendSnapshot(
+                consensusRecordingId, leadershipTermId, termBasePosition, logPosition, timeNs,
+                ConsensusModule.Configuration.SERVICE_ID);
+        });
+        recordingLog.force(consensusModule.fileSyncLevel());
+    }
+
+    /** Increments Aeron's snapshot counter, which announces the appended snapshot to its readers. */
+    public void announce()
+    {
+        consensusModule.snapshotCounter().incrementRelease();
+    }
+}

@@ -1,0 +1,49 @@
+package io.lockstep.node.security;
+
+import io.aeron.security.CredentialsSupplier;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** The client side of challenge-response authentication: answers a nonce with its HMAC-SHA256. Thread-safe. */
+public final class ChallengeResponse implements CredentialsSupplier
+{
+    private static final String ALGORITHM = "HmacSHA256";
+
+    private final String principalId;
+    private final byte[] secret;
+
+    public ChallengeResponse(final String principalId, final byte[] secret)
+    {
+        this.principalId = principalId;
+        this.secret = secret.clone();
+    }
+
+    static byte[] respond(final byte[] secret, final byte[] nonce)
+    {
+        try
+        {
+            final Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(secret, ALGORITHM));
+            return mac.doFinal(nonce);
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException("the JVM does not support " + ALGORITHM, ex);
+        }
+    }
+
+    @Override
+    public byte[] encodedCredentials()
+    {
+        return principalId.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public byte[] onChallenge(final byte[] encodedChallenge)
+    {
+        return respond(secret, encodedChallenge);
+    }
+}

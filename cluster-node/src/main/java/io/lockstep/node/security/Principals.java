@@ -1,0 +1,196 @@
+package io.lockstep.node.security;
+
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.service.Principal;
+import io.lockstep.service.Role;
+import io.lockstep.settings.PropertiesText;
+import io.lockstep.settings.Rule;
+import io.lockstep.settings.SettingsException;
+import io.lockstep.settings.TextFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The principals that may connect to the cluster and its archives, with their secrets. Immutable once read. */
+public final class Principals
+{
+    /** The principal that a node uses to connect to its own archive and to those of its peers. */
+    public static final String NODE_PRINCIPAL_ID = "node";
+
+    private static final int SECRET_LENGTH = 32;
+    private static final String SECRET_WORDING = "base64 of " + SECRET_LENGTH + " bytes";
+    private static final Pattern NAME = Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret)");
+    private static final Rule<byte[]> SECRET = Rule.of(SECRET_WORDING, Principals::secret);
+    private static final Rule<String> ROLES = Rule.of(
+        "one or more of " + Arrays.stream(Role.values()).map(Role::name).collect(Collectors.joining(", ")),
+        Principals::roles);
+    private static final Rule<String> ACCOUNTS =
+        Rule.matching("account ids and ranges, such as 7,10-12", Pattern.compile("[0-9, -]*"));
+
+    private final Map<String, Entry> byId = new HashMap<>();
+
+    /** A principal and its 32-byte secret. */
+    record Entry(Principal principal, byte[] secret)
+    {
+    }
+
+    private Principals()
+    {
+    }
+
+    /**
+     * Reads the principals file, which only its owner may be able to read. It holds the Java properties {@code
+     * principal.<id>.roles}, {@code .accounts} (for traders) and {@code .secret} (32 bytes in base64).
+     *
+     * @throws SettingsException if the file is invalid. The message never contains a secret.
+     */
+    public static Principals read(final Path file)
+    {
+        try
+        {
+            requireSecret(file);
+            return of(PropertiesText.parse(TextFile.read(file)), file);
+        }
+        catch (final IOException ex)
+        {
+            throw new SettingsException("principals.file: " + SettingsException.unreadable(file, ex).getMessage());
+        }
+    }
+
+    private static void requireSecret(final Path file) throws IOException
+    {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix"))
+        {
+            final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+            if (permissions.contains(PosixFilePermission.GROUP_READ) ||
+                permissions.contains(PosixFilePermission.OTHERS_READ))
+            {
+                throw new SettingsException(
+                    "principals.file: must be readable by its owner only (chmod 600): " + file);
+            }
+        }
+    }
+
+    private static Principals of(final List<PropertiesText.Entry> entries, final Path file)
+    {
+        final Map<String, Map<String, PropertiesText.Entry>> fieldsById = new TreeMap<>();
+        for (final PropertiesText.Entry entry : entries)
+        {
+            final Matcher name = NAME.matcher(entry.key());
+            if (!name.matches())
+            {
+                throw entry.refusal("unknown key; must be principal.<id>.roles, .accounts or .secret");
+            }
+            fieldsById.computeIfAbsent(name.group(1), (id) -> new HashMap<>())
+                .put(name.group(2).toLowerCase(Locale.ROOT), entry);
+        }
+
+        final Principals principals = new Principals();
+        fieldsById.forEach((id, fields) -> principals.add(id, fields, file));
+        if (!principals.byId.containsKey(NODE_PRINCIPAL_ID) ||
+            !principals.byId.get(NODE_PRINCIPAL_ID).principal().has(Role.NODE))
+        {
+            throw new SettingsException(
+                "principal.node.roles: missing; nodes need the role NODE for each other's archives (" + file + ")");
+        }
+        return principals;
+    }
+
+    private void add(final String id, final Map<String, PropertiesText.Entry> fields, final Path file)
+    {
+        final PropertiesText.Entry secret = required(id, "secret", fields, file);
+        final byte[] secretBytes = SECRET.parse(secret.value());
+        if (null == secretBytes)
+        {
+            // Not the rule's own message, which would reveal the secret.
+            throw secret.refusal("must be " + SECRET_WORDING);
+        }
+        final PropertiesText.Entry accounts = fields.get("accounts");
+        final String roles = ROLES.read(required(id, "roles", fields, file));
+        final String accountIds = null == accounts ? "" : ACCOUNTS.read(accounts);
+        final Principal principal;
+        try
+        {
+            principal = Principal.of(id, roles, accountIds);
+        }
+        catch (final NumberFormatException ex)
+        {
+            throw accounts.refusal("must be account ids and ranges, such as 7,10-12");
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw (null == accounts ? secret : accounts).refusal(ex.getMessage());
+        }
+        // Checked here and not in Principal, which must still decode the principals in old logs.
+        if (principal.highestAccountId() > ExchangeLimits.MAX_ID)
+        {
+            throw accounts.refusal(
+                "account ids must be at most " + ExchangeLimits.MAX_ID + ", not " + principal.highestAccountId());
+        }
+        byId.put(id, new Entry(principal, secretBytes));
+    }
+
+    private static PropertiesText.Entry required(
+        final String id, final String field, final Map<String, PropertiesText.Entry> fields, final Path file)
+    {
+        final PropertiesText.Entry entry = fields.get(field);
+        if (null == entry)
+        {
+            throw new SettingsException("principal." + id + "." + field + ": missing; it is required (" + file + ")");
+        }
+        return entry;
+    }
+
+    /** Returns null if a name is not a role. */
+    private static String roles(final String text)
+    {
+        final String roles = text.toUpperCase(Locale.ROOT);
+        for (final String name : roles.split(",", -1))
+        {
+            if (Arrays.stream(Role.values()).noneMatch((role) -> role.name().equals(name.strip())))
+            {
+                return null;
+            }
+        }
+        return roles;
+    }
+
+    /** Returns null if the text is not a valid secret. */
+    private static byte[] secret(final String base64)
+    {
+        try
+        {
+            final byte[] secret = Base64.getDecoder().decode(base64);
+            return SECRET_LENGTH == secret.length ? secret : null;
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return null;
+        }
+    }
+
+    /** The credentials with which a node connects to archives and to its peers. */
+    public ChallengeResponse nodeCredentials()
+    {
+        return new ChallengeResponse(NODE_PRINCIPAL_ID, get(NODE_PRINCIPAL_ID).secret());
+    }
+
+    /** Returns null for an unknown id. */
+    Entry get(final String id)
+    {
+        return byId.get(id);
+    }
+}

@@ -1,0 +1,72 @@
+package io.lockstep.node.storage;
+
+import io.aeron.cluster.RecordingLog;
+import io.lockstep.aeronpatch.RecordingLogFile;
+
+import java.io.File;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Tracks the position and age of the latest snapshot in the node's recording log, which omits failed snapshots. The
+ * file is reread only when the snapshot count changes. Thread-safe.
+ */
+public final class LatestSnapshotTracker
+{
+    /** Sentinel position or age: there is no snapshot. */
+    public static final long NONE = -1;
+
+    private static final long UNREAD = -1;
+
+    private final File clusterDir;
+    private final LongSupplier snapshotCount;
+    private long countWhenRead = UNREAD;
+    private long logPosition = NONE;
+    private long takenAtNs;
+
+    public LatestSnapshotTracker(final File clusterDir, final LongSupplier snapshotCount)
+    {
+        this.clusterDir = clusterDir;
+        this.snapshotCount = snapshotCount;
+    }
+
+    /** The log position of the snapshot. */
+    public synchronized long logPosition()
+    {
+        refresh();
+        return logPosition;
+    }
+
+    public synchronized long ageNs()
+    {
+        refresh();
+        return NONE == logPosition ? NONE : System.nanoTime() - takenAtNs;
+    }
+
+    public long ageSeconds()
+    {
+        final long ageNs = ageNs();
+        return NONE == ageNs ? NONE : TimeUnit.NANOSECONDS.toSeconds(ageNs);
+    }
+
+    private void refresh()
+    {
+        final long count = snapshotCount.getAsLong();
+        if (count == countWhenRead || !RecordingLogFile.exists(clusterDir))
+        {
+            return;
+        }
+        try (RecordingLog recordingLog = RecordingLogFile.open(clusterDir))
+        {
+            final RecordingLog.Entry snapshot = recordingLog.getLatestSnapshot(0);
+            if (null != snapshot)
+            {
+                logPosition = snapshot.logPosition;
+                // Read the wall clock once, so that a later clock step does not change the age.
+                final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+                takenAtNs = System.nanoTime() - Math.max(0, nowNs - snapshot.timestamp);
+            }
+        }
+        countWhenRead = count;
+    }
+}

@@ -1,0 +1,109 @@
+package io.lockstep.node.storage;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Requests a snapshot when the latest one is too old or the operator asks for one. It runs on every node. For
+ * cluster-wide snapshots only the leader requests them; a new leader knows the latest one's age and does not repeat it.
+ */
+public final class SnapshotScheduler implements AutoCloseable
+{
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Thread thread = new Thread(this::run, "snapshot-schedule");
+    private final long startNs = System.nanoTime();
+    private final long intervalNs;
+    private final BooleanSupplier isWantedNow;
+    private final BooleanSupplier mayAsk;
+    private final LongSupplier snapshotAgeNs;
+    private final BooleanSupplier request;
+    private long requestedNs;
+    private boolean isWanted;
+    private boolean isClosed;
+
+    /**
+     * @param intervalNs the time between snapshots; 0 to take them only on demand.
+     * @param isWantedNow whether the operator has asked for a snapshot since the last call.
+     * @param mayAsk whether this node may request snapshots now.
+     * @param snapshotAgeNs the age of the latest snapshot, or {@link LatestSnapshotTracker#NONE}.
+     * @param request requests a snapshot; returns false if that is not possible now.
+     */
+    public SnapshotScheduler(
+        final long intervalNs,
+        final BooleanSupplier isWantedNow,
+        final BooleanSupplier mayAsk,
+        final LongSupplier snapshotAgeNs,
+        final BooleanSupplier request)
+    {
+        this.intervalNs = intervalNs;
+        this.isWantedNow = isWantedNow;
+        this.mayAsk = mayAsk;
+        this.snapshotAgeNs = snapshotAgeNs;
+        this.request = request;
+        requestedNs = startNs - intervalNs;
+        thread.setDaemon(true);
+    }
+
+    public void start()
+    {
+        thread.start();
+    }
+
+    private void run()
+    {
+        while (poll(System.nanoTime()))
+        {
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
+        }
+    }
+
+    /** Returns false once closed, because the counters that this reads are then unmapped. */
+    synchronized boolean poll(final long nowNs)
+    {
+        if (isClosed)
+        {
+            return false;
+        }
+        try
+        {
+            final boolean mayAskNow = mayAsk.getAsBoolean();
+            isWanted = (isWantedNow.getAsBoolean() || isWanted) && mayAskNow;
+            if (mayAskNow && (isWanted || isDue(nowNs)) && request.getAsBoolean())
+            {
+                LOG.info("snapshot requested by {}", isWanted ? "the operator" : "schedule");
+                requestedNs = nowNs;
+                isWanted = false;
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            LOG.warn("snapshot scheduler cannot read the latest snapshot", ex);
+        }
+        return true;
+    }
+
+    /** A failed snapshot is retried only after a full interval, because each attempt is expensive. */
+    private boolean isDue(final long nowNs)
+    {
+        return intervalNs > 0 && nowNs - requestedNs >= intervalNs && ageNs(nowNs) >= intervalNs;
+    }
+
+    private long ageNs(final long nowNs)
+    {
+        final long ageNs = snapshotAgeNs.getAsLong();
+        return LatestSnapshotTracker.NONE == ageNs ? nowNs - startNs : ageNs;
+    }
+
+    @Override
+    public synchronized void close()
+    {
+        isClosed = true;
+    }
+}

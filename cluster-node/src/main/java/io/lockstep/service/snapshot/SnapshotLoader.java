@@ -1,0 +1,473 @@
+package io.lockstep.service.snapshot;
+
+import io.aeron.Image;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.StateRestorer;
+import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.instrument.Asset;
+import io.lockstep.core.instrument.FeeTable;
+import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.Invariants;
+import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SelfTradePrevention;
+import io.lockstep.core.types.Side;
+import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.snapshot.AccountRecordDecoder;
+import io.lockstep.sbe.snapshot.AssetRecordDecoder;
+import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
+import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
+import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
+import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
+import io.lockstep.sbe.snapshot.FeeRecordDecoder;
+import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderListRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderRecordDecoder;
+import io.lockstep.sbe.snapshot.PendingOrderRecordDecoder;
+import io.lockstep.sbe.snapshot.PendingWithdrawalRecordDecoder;
+import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
+import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
+import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
+import io.lockstep.sbe.snapshot.TransferRecordDecoder;
+import io.lockstep.sbe.snapshot.VerdictLogRecordDecoder;
+import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.verdict.Verdict;
+import io.lockstep.service.verdict.VerdictLog;
+import io.lockstep.service.verdict.VerdictStore;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.List;
+
+/**
+ * Loads a snapshot into an empty core. It throws unless the snapshot is complete, its state hash matches, and its event
+ * stream has this node's term length, MTU and initial term id. The node must then stop.
+ */
+public final class SnapshotLoader implements FragmentHandler
+{
+    private static final int FRAGMENT_LIMIT = 64;
+
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final SnapshotBeginDecoder snapshotBegin = new SnapshotBeginDecoder();
+    private final FeatureLevelRecordDecoder featureLevelRecord = new FeatureLevelRecordDecoder();
+    private final AssetRecordDecoder assetRecord = new AssetRecordDecoder();
+    private final InstrumentRecordDecoder instrumentRecord = new InstrumentRecordDecoder();
+    private final AccountRecordDecoder accountRecord = new AccountRecordDecoder();
+    private final BalanceRecordDecoder balanceRecord = new BalanceRecordDecoder();
+    private final OrderRecordDecoder orderRecord = new OrderRecordDecoder();
+    private final ClosedOrderRecordDecoder closedOrderRecord = new ClosedOrderRecordDecoder();
+    private final TransferRecordDecoder transferRecord = new TransferRecordDecoder();
+    private final PendingWithdrawalRecordDecoder pendingWithdrawalRecord = new PendingWithdrawalRecordDecoder();
+    private final FeeRecordDecoder feeRecord = new FeeRecordDecoder();
+    private final OrderListRecordDecoder orderListRecord = new OrderListRecordDecoder();
+    private final CountdownRecordDecoder countdownRecord = new CountdownRecordDecoder();
+    private final OrderRateRecordDecoder orderRateRecord = new OrderRateRecordDecoder();
+    private final TrailingStopRecordDecoder trailingStopRecord = new TrailingStopRecordDecoder();
+    private final PendingOrderRecordDecoder pendingOrderRecord = new PendingOrderRecordDecoder();
+    private final VerdictRecordDecoder verdictRecord = new VerdictRecordDecoder();
+    private final VerdictLogRecordDecoder verdictLogRecord = new VerdictLogRecordDecoder();
+    private final SnapshotEndDecoder snapshotEnd = new SnapshotEndDecoder();
+    private final RequestId requestId = new RequestId();
+    private final StateRestorer restore;
+    private final EventStreamState events;
+    private final Verdict verdict = new Verdict();
+    private final List<VerdictLog> verdictLogs;
+    private int restoredLogCount;
+    private long recordCount;
+    private boolean hasBegun;
+    private boolean hasEnded;
+
+    public SnapshotLoader(final ExchangeStateMachine core, final EventStreamState events, final VerdictStore verdicts)
+    {
+        this.verdictLogs = verdicts.logs();
+        this.restore = core.restore();
+        this.events = events;
+    }
+
+    public void load(final Image image, final IdleStrategy idleStrategy)
+    {
+        while (!hasEnded)
+        {
+            final int fragments = image.poll(this, FRAGMENT_LIMIT);
+            Invariants.require(
+                hasEnded || fragments > 0 || !(image.isClosed() || image.isEndOfStream()), "snapshot has an end");
+            idleStrategy.idle(fragments);
+        }
+    }
+
+    @Override
+    public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header)
+    {
+        messageHeader.wrap(buffer, offset);
+        Invariants.require(
+            SnapshotBeginDecoder.SCHEMA_ID == messageHeader.schemaId() &&
+            messageHeader.version() <= SnapshotBeginDecoder.SCHEMA_VERSION, "snapshot is of a known schema");
+        Invariants.require(!hasEnded, "snapshot has nothing after its end");
+        final int templateId = messageHeader.templateId();
+        Invariants.require(
+            hasBegun != (SnapshotBeginDecoder.TEMPLATE_ID == templateId), "snapshot has one begin record, first");
+        onRecord(templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
+    }
+
+    private void onRecord(final int templateId, final DirectBuffer buffer, final int body)
+    {
+        recordCount++;
+        switch (templateId)
+        {
+            case SnapshotBeginDecoder.TEMPLATE_ID:
+                onBegin(buffer, body);
+                break;
+
+            case FeatureLevelRecordDecoder.TEMPLATE_ID:
+                onFeatureLevel(buffer, body);
+                break;
+
+            case AssetRecordDecoder.TEMPLATE_ID:
+                onAsset(buffer, body);
+                break;
+
+            case InstrumentRecordDecoder.TEMPLATE_ID:
+                onInstrument(buffer, body);
+                break;
+
+            case AccountRecordDecoder.TEMPLATE_ID:
+                onAccount(buffer, body);
+                break;
+
+            case BalanceRecordDecoder.TEMPLATE_ID:
+                onBalance(buffer, body);
+                break;
+
+            case OrderRecordDecoder.TEMPLATE_ID:
+                onOrder(buffer, body);
+                break;
+
+            case ClosedOrderRecordDecoder.TEMPLATE_ID:
+                onClosedOrder(buffer, body);
+                break;
+
+            case TransferRecordDecoder.TEMPLATE_ID:
+                onTransfer(buffer, body);
+                break;
+
+            case PendingWithdrawalRecordDecoder.TEMPLATE_ID:
+                onPendingWithdrawal(buffer, body);
+                break;
+
+            case FeeRecordDecoder.TEMPLATE_ID:
+                onFees(buffer, body);
+                break;
+
+            case OrderListRecordDecoder.TEMPLATE_ID:
+                onOrderList(buffer, body);
+                break;
+
+            case CountdownRecordDecoder.TEMPLATE_ID:
+                onCountdown(buffer, body);
+                break;
+
+            case OrderRateRecordDecoder.TEMPLATE_ID:
+                onOrderRates(buffer, body);
+                break;
+
+            case TrailingStopRecordDecoder.TEMPLATE_ID:
+            case PendingOrderRecordDecoder.TEMPLATE_ID:
+                onBeforeOrder(buffer, body);
+                break;
+
+            case VerdictRecordDecoder.TEMPLATE_ID:
+            case VerdictLogRecordDecoder.TEMPLATE_ID:
+                onVerdict(buffer, body);
+                break;
+
+            case SnapshotEndDecoder.TEMPLATE_ID:
+                onEnd(buffer, body);
+                break;
+
+            default:
+                throw new IllegalStateException("snapshot has an unknown record: " + templateId);
+        }
+    }
+
+    private void onBegin(final DirectBuffer buffer, final int body)
+    {
+        hasBegun = true;
+        recordCount = 0;
+        snapshotBegin.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        Invariants.require(
+            EventStream.TERM_LENGTH == snapshotBegin.streamTermLength() &&
+            EventStream.MTU_LENGTH == snapshotBegin.streamMtuLength() &&
+            EventStream.INITIAL_TERM_ID == snapshotBegin.streamInitialTermId(),
+            "snapshot has the event stream's term length, MTU and initial term id");
+        restore.counters(
+            snapshotBegin.chainId(),
+            snapshotBegin.lastTimeNs(),
+            snapshotBegin.nextOrderId(),
+            snapshotBegin.nextTradeId());
+        events.restore(
+            snapshotBegin.eventSeq(),
+            snapshotBegin.eventPosition(),
+            snapshotBegin.chainHash(),
+            snapshotBegin.leadershipTermId());
+        events.restoreAcknowledged(snapshotBegin.ackedEventSeq(), snapshotBegin.ackedPosition());
+    }
+
+    private void onFeatureLevel(final DirectBuffer buffer, final int body)
+    {
+        featureLevelRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final int featureLevel = featureLevelRecord.featureLevel();
+        Invariants.require(~featureLevel == featureLevelRecord.inverse(), "the feature level record is intact");
+        Invariants.require(FeatureLevel.isKnown(featureLevel), "this release supports the feature level");
+        restore.featureLevel(featureLevel);
+    }
+
+    private void onAsset(final DirectBuffer buffer, final int body)
+    {
+        assetRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.asset(
+            new Asset(
+                assetRecord.assetId(),
+                assetRecord.scale(),
+                AsciiFields.getCode(buffer, body + AssetRecordDecoder.codeEncodingOffset())),
+            assetRecord.netDeposits());
+    }
+
+    private void onInstrument(final DirectBuffer buffer, final int body)
+    {
+        instrumentRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final long lastTradePriceTicks = instrumentRecord.lastTradePriceTicks();
+        restore.instrument(
+            new InstrumentDefinition(
+                instrumentRecord.instrumentId(),
+                AsciiFields.getCode(buffer, body + InstrumentRecordDecoder.symbolEncodingOffset()),
+                instrumentRecord.baseAssetId(),
+                instrumentRecord.quoteAssetId(),
+                instrumentRecord.priceScale(),
+                instrumentRecord.quantityScale(),
+                instrumentRecord.tickSize(),
+                instrumentRecord.minPrice(),
+                instrumentRecord.maxPrice(),
+                instrumentRecord.lotSize(),
+                instrumentRecord.minQuantity(),
+                instrumentRecord.maxQuantity(),
+                instrumentRecord.minNotional(),
+                instrumentRecord.maxNotional(),
+                instrumentRecord.referencePrice(),
+                instrumentRecord.maxOpenOrders(),
+                instrumentRecord.makerFeePpm(),
+                instrumentRecord.takerFeePpm(),
+                instrumentRecord.priceBandBps(),
+                InstrumentStatus.of(instrumentRecord.initialStatusRaw())),
+            InstrumentStatus.of(instrumentRecord.instrumentStatusRaw()),
+            InstrumentRecordDecoder.lastTradePriceTicksNullValue() == lastTradePriceTicks ?
+                Quantities.NULL_VALUE : lastTradePriceTicks);
+        restore.fees(
+            0,
+            instrumentRecord.instrumentId(),
+            instrumentRecord.ownMakerFeePpm(),
+            instrumentRecord.ownTakerFeePpm());
+    }
+
+    private void onAccount(final DirectBuffer buffer, final int body)
+    {
+        accountRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.account(
+            accountRecord.accountId(),
+            accountRecord.feeGroupId(),
+            AccountStatus.of(accountRecord.accountStatusRaw()),
+            accountRecord.accountSeq(),
+            accountRecord.forgottenRequestTimeNs());
+    }
+
+    private void onBalance(final DirectBuffer buffer, final int body)
+    {
+        balanceRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.balance(
+            balanceRecord.accountId(),
+            balanceRecord.assetId(),
+            balanceRecord.available(),
+            balanceRecord.held(),
+            balanceRecord.version());
+    }
+
+    private void onOrder(final DirectBuffer buffer, final int body)
+    {
+        orderRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        AsciiFields.get(buffer, body + OrderRecordDecoder.clientOrderIdEncodingOffset(), requestId);
+        final OrderDraft order = restore.order(orderRecord.accountId(), orderRecord.instrumentId(), requestId);
+        order.orderId = orderRecord.orderId();
+        order.fingerprint = orderRecord.fingerprint();
+        order.createTimeNs = orderRecord.createTimeNs();
+        order.requestTimeNs = orderRecord.requestTimeNs();
+        order.side = Side.of(orderRecord.sideRaw());
+        order.orderType = OrderType.of(orderRecord.orderTypeRaw());
+        order.timeInForce = TimeInForce.of(orderRecord.timeInForceRaw());
+        order.selfTradePrevention = SelfTradePrevention.of(orderRecord.selfTradePreventionRaw());
+        order.priceTicks = orderRecord.priceTicks();
+        order.stopTicks = orderRecord.stopPriceTicks();
+        order.quantityLots = orderRecord.quantityLots();
+        order.quoteQuantity = orderRecord.quoteQuantity();
+        order.displayLots = orderRecord.displayLots();
+        order.expireTimeNs = orderRecord.expireTimeNs();
+        order.holdAmount = orderRecord.heldAmount();
+        restore.openOrder(
+            orderRecord.leavesLots(), orderRecord.cumLots(), orderRecord.cumQuoteAmount(), orderRecord.shownLots(),
+            Bool.TRUE == orderRecord.triggered());
+    }
+
+    private void onClosedOrder(final DirectBuffer buffer, final int body)
+    {
+        closedOrderRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        AsciiFields.get(buffer, body + ClosedOrderRecordDecoder.clientOrderIdEncodingOffset(), requestId);
+        final OrderDraft order =
+            restore.order(closedOrderRecord.accountId(), closedOrderRecord.instrumentId(), requestId);
+        order.orderId = closedOrderRecord.orderId();
+        order.fingerprint = closedOrderRecord.fingerprint();
+        order.createTimeNs = closedOrderRecord.createTimeNs();
+        order.requestTimeNs = closedOrderRecord.requestTimeNs();
+        order.side = Side.of(closedOrderRecord.sideRaw());
+        order.orderType = OrderType.of(closedOrderRecord.orderTypeRaw());
+        order.timeInForce = TimeInForce.of(closedOrderRecord.timeInForceRaw());
+        order.selfTradePrevention = SelfTradePrevention.NONE;
+        order.priceTicks = closedOrderRecord.priceTicks();
+        order.stopTicks = closedOrderRecord.stopPriceTicks();
+        order.quantityLots = closedOrderRecord.quantityLots();
+        order.quoteQuantity = closedOrderRecord.quoteQuantity();
+        order.displayLots = Quantities.NULL_VALUE;
+        order.expireTimeNs = Quantities.NULL_VALUE;
+        order.holdAmount = 0;
+        restore.closedOrder(
+            closedOrderRecord.cumLots(), closedOrderRecord.cumQuoteAmount(),
+            OrderStatus.of(closedOrderRecord.orderStatusRaw()),
+            CloseReason.of(closedOrderRecord.closeReasonRaw()));
+    }
+
+    private void onTransfer(final DirectBuffer buffer, final int body)
+    {
+        transferRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        AsciiFields.get(buffer, body + TransferRecordDecoder.transferIdEncodingOffset(), requestId);
+        restore.transfer(
+            transferRecord.accountId(),
+            requestId,
+            transferRecord.kind(),
+            transferRecord.appliedTimeNs(),
+            transferRecord.fingerprint(),
+            transferRecord.available(),
+            transferRecord.held());
+    }
+
+    private void onPendingWithdrawal(final DirectBuffer buffer, final int body)
+    {
+        pendingWithdrawalRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        AsciiFields.get(buffer, body + PendingWithdrawalRecordDecoder.transferIdEncodingOffset(), requestId);
+        restore.pendingWithdrawal(
+            pendingWithdrawalRecord.accountId(),
+            requestId,
+            pendingWithdrawalRecord.assetId(),
+            pendingWithdrawalRecord.amount());
+    }
+
+    private void onFees(final DirectBuffer buffer, final int body)
+    {
+        feeRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final int instrumentId = feeRecord.instrumentId();
+        restore.fees(
+            feeRecord.feeGroupId(),
+            FeeRecordDecoder.instrumentIdNullValue() == instrumentId ? FeeTable.EVERYWHERE : instrumentId,
+            feeRecord.makerFeePpm(),
+            feeRecord.takerFeePpm());
+    }
+
+    private void onOrderList(final DirectBuffer buffer, final int body)
+    {
+        orderListRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        AsciiFields.get(buffer, body + OrderListRecordDecoder.clientListIdEncodingOffset(), requestId);
+        restore.orderList(
+            orderListRecord.orderListId(),
+            orderListRecord.accountId(),
+            ContingencyType.of(orderListRecord.contingencyTypeRaw()),
+            requestId);
+    }
+
+    private void onOrderRates(final DirectBuffer buffer, final int body)
+    {
+        orderRateRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.orderRates(
+            orderRateRecord.accountId(), orderRateRecord.ordersPer10Seconds(), orderRateRecord.ordersPerDay(),
+            orderRateRecord.ordersIn10Seconds(), orderRateRecord.ordersToday());
+    }
+
+    private void onCountdown(final DirectBuffer buffer, final int body)
+    {
+        countdownRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final int instrumentId = countdownRecord.instrumentId();
+        restore.countdown(
+            countdownRecord.accountId(),
+            CountdownRecordDecoder.instrumentIdNullValue() == instrumentId ? 0 : instrumentId,
+            countdownRecord.deadlineNs());
+    }
+
+    /** Reads the trailing-stop or pending-order record that may precede an order's record. */
+    private void onBeforeOrder(final DirectBuffer buffer, final int body)
+    {
+        if (PendingOrderRecordDecoder.TEMPLATE_ID == messageHeader.templateId())
+        {
+            pendingOrderRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+            restore.pendingOrder(Bool.TRUE == pendingOrderRecord.due());
+            return;
+        }
+        trailingStopRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.trailingStop(
+            trailingStopRecord.trailingDelta(), Bool.TRUE == trailingStopRecord.following(),
+            trailingStopRecord.bestTicks());
+    }
+
+    private void onVerdict(final DirectBuffer buffer, final int body)
+    {
+        Invariants.require(restoredLogCount < verdictLogs.size(), "snapshot has no verdicts after its last log");
+        final VerdictLog log = verdictLogs.get(restoredLogCount);
+        if (VerdictLogRecordDecoder.TEMPLATE_ID == messageHeader.templateId())
+        {
+            verdictLogRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+            log.restoreEvicted(verdictLogRecord.evictedRequestTimeNs(), verdictLogRecord.evictedClusterTimeNs());
+            Invariants.require(log.checksum() == verdictLogRecord.checksum(), "verdicts match their checksum");
+            restoredLogCount++;
+            return;
+        }
+        verdictRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        verdict.key = verdictRecord.key();
+        verdict.digest = verdictRecord.digest();
+        verdict.accountId = verdictRecord.accountId();
+        verdict.requestTimeNs = verdictRecord.requestTimeNs();
+        verdict.clusterTimeNs = verdictRecord.clusterTimeNs();
+        verdict.eventSeq = verdictRecord.eventSeq();
+        verdict.correlationId = verdictRecord.correlationId();
+        verdict.value = verdictRecord.value();
+        verdict.unpackResult(verdictRecord.result());
+        Invariants.require(
+            null != verdict.code && verdict.packResult() == verdictRecord.result(), "a verdict has known codes");
+        log.add(verdict);
+    }
+
+    private void onEnd(final DirectBuffer buffer, final int body)
+    {
+        snapshotEnd.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        Invariants.require(recordCount - 1 == snapshotEnd.recordCount(), "snapshot has every record that it counts");
+        restore.end(snapshotEnd.stateHash());
+        hasEnded = true;
+    }
+}

@@ -1,0 +1,46 @@
+package io.lockstep.service.verdict;
+
+import io.lockstep.core.types.ExchangeLimits;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Stores recent command results (verdicts) for deduplication. They are replicated state, saved in snapshots with the
+ * core. There are three logs, so that a flood from one trader evicts neither the gateway's verdicts nor those of money
+ * commands.
+ */
+public final class VerdictStore
+{
+    /** Verdicts are stored from this feature level on. */
+    public static final int FEATURE_LEVEL = 5;
+    /** The number of verdicts that each log holds. */
+    static final int CAPACITY = 1 << 19;
+    /** Exceeds the sum of the gateway's maximum recvWindow and its reply timeout. */
+    public static final long RETENTION_NS = TimeUnit.MINUTES.toNanos(3);
+
+    /** Verdicts of commands that are identified by their own fields. */
+    public final VerdictLog commands;
+    /** Verdicts of commands that have an idempotency key. */
+    public final VerdictLog requests;
+    /** Verdicts of rejected money commands. The core retains applied ones for the same time. */
+    public final VerdictLog moneyRejects;
+
+    public VerdictStore()
+    {
+        this(CAPACITY);
+    }
+
+    public VerdictStore(final int capacity)
+    {
+        commands = new VerdictLog(capacity, RETENTION_NS);
+        requests = new VerdictLog(capacity, RETENTION_NS);
+        moneyRejects = new VerdictLog(capacity, ExchangeLimits.TRANSFER_MEMORY_NS);
+    }
+
+    /** Returns the logs in snapshot order. */
+    public List<VerdictLog> logs()
+    {
+        return List.of(commands, requests, moneyRejects);
+    }
+}

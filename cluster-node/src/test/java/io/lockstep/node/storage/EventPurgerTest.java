@@ -1,0 +1,184 @@
+package io.lockstep.node.storage;
+
+import io.aeron.ChannelUriStringBuilder;
+import io.aeron.CommonContext;
+import io.aeron.ExclusivePublication;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.ArchivingMediaDriver;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.codecs.SourceLocation;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.testing.Await;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A real archive, with files as short as the event stream allows. */
+@Tag("system")
+@Timeout(60)
+class EventPurgerTest
+{
+    private static final int FILE_LENGTH = EventStream.TERM_LENGTH;
+    private static final int EVENT_LENGTH = 1_024;
+    private static final String ANY_PORT = "aeron:udp?endpoint=127.0.0.1:0";
+    private static final Duration RETENTION = Duration.ofDays(1);
+
+    @TempDir
+    private Path folder;
+    private ArchivingMediaDriver driver;
+    private AeronArchive archive;
+    private ExclusivePublication publication;
+    private long recordingId = AeronArchive.NULL_POSITION;
+
+    @BeforeEach
+    void record()
+    {
+        final String aeronDir = folder.resolve("aeron").toString();
+        driver = ArchivingMediaDriver.launch(
+            new MediaDriver.Context()
+                .aeronDirectoryName(aeronDir).dirDeleteOnShutdown(true).threadingMode(ThreadingMode.SHARED),
+            new Archive.Context()
+                .aeronDirectoryName(aeronDir)
+                .archiveDir(folder.resolve("archive").toFile())
+                .controlChannelEnabled(false)
+                .replicationChannel(ANY_PORT)
+                .archiveClientContext(new AeronArchive.Context().controlResponseChannel(ANY_PORT))
+                .segmentFileLength(FILE_LENGTH)
+                .threadingMode(ArchiveThreadingMode.SHARED));
+        archive = AeronArchive.connect(client());
+        recordingId = record(0);
+    }
+
+    private AeronArchive.Context client()
+    {
+        return new AeronArchive.Context()
+            .aeronDirectoryName(driver.mediaDriver().aeronDirectoryName())
+            .controlRequestChannel(CommonContext.IPC_CHANNEL)
+            .controlResponseChannel(CommonContext.IPC_CHANNEL);
+    }
+
+    private long record(final long position)
+    {
+        final String channel = new ChannelUriStringBuilder().media(CommonContext.IPC_MEDIA)
+            .alias(EventStream.ALIAS).mtu(EventStream.MTU_LENGTH)
+            .initialPosition(position, EventStream.INITIAL_TERM_ID, EventStream.TERM_LENGTH).build();
+        publication = archive.context().aeron().addExclusivePublication(channel, EventStream.STREAM_ID);
+        archive.startRecording(
+            "aeron:ipc?alias=" + EventStream.ALIAS + "|session-id=" + publication.sessionId(), EventStream.STREAM_ID,
+            SourceLocation.LOCAL, true);
+        // The archive lists a recording only when it has begun.
+        Await.until("recorded", () -> publication.isConnected() && newest() > recordingId);
+        return newest();
+    }
+
+    private long newest()
+    {
+        final long[] id = {AeronArchive.NULL_POSITION};
+        archive.listRecordings(0, Integer.MAX_VALUE, (controlSessionId, correlationId, newest, startTimestamp,
+            stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength,
+            sessionId, streamId, strippedChannel, originalChannel, sourceIdentity) -> id[0] = newest);
+        return id[0];
+    }
+
+    @AfterEach
+    void close()
+    {
+        archive.close();
+        driver.close();
+    }
+
+    /** Writes events up to a position, and lets all files but the last one look as if they were two days old. */
+    private void fill(final long position)
+    {
+        final UnsafeBuffer event = new UnsafeBuffer(new byte[EVENT_LENGTH]);
+        while (publication.position() < position)
+        {
+            publication.offer(event);
+        }
+        Await.until("recorded", () -> archive.getRecordingPosition(recordingId) >= publication.position());
+        for (long at = 0; at + FILE_LENGTH <= position; at += FILE_LENGTH)
+        {
+            assertTrue(file(recordingId, at).setLastModified(System.currentTimeMillis() - TimeUnit.DAYS.toMillis(2)));
+        }
+    }
+
+    private File file(final long id, final long position)
+    {
+        return folder.resolve("archive").resolve(id + "-" + position + ".rec").toFile();
+    }
+
+    private void purge(final long unneededPosition, final Duration retention)
+    {
+        new EventPurger(
+            folder.resolve("archive").toFile(), () -> AeronArchive.connect(client()), () -> unneededPosition,
+            retention).purge();
+    }
+
+    @Test
+    void shouldDeleteWholeFilesThatNobodyNeeds()
+    {
+        fill(3L * FILE_LENGTH);
+
+        purge(2L * FILE_LENGTH - 1, RETENTION);
+        assertEquals(FILE_LENGTH, archive.getStartPosition(recordingId));
+        assertTrue(!file(recordingId, 0).exists() && file(recordingId, FILE_LENGTH).exists());
+
+        purge(2L * FILE_LENGTH, RETENTION);
+        assertEquals(2L * FILE_LENGTH, archive.getStartPosition(recordingId));
+    }
+
+    @Test
+    void shouldKeepYoungFiles()
+    {
+        fill(3L * FILE_LENGTH);
+        assertTrue(file(recordingId, FILE_LENGTH).setLastModified(System.currentTimeMillis()));
+
+        purge(3L * FILE_LENGTH, RETENTION);
+
+        assertEquals(FILE_LENGTH, archive.getStartPosition(recordingId));
+    }
+
+    @Test
+    void shouldKeepAllWhenToldTo()
+    {
+        fill(2L * FILE_LENGTH);
+
+        purge(2L * FILE_LENGTH, EventPurger.FOR_EVER);
+
+        assertEquals(0, archive.getStartPosition(recordingId));
+    }
+
+    @Test
+    void shouldDeleteRecordingsThatWereContinuedInAnother()
+    {
+        fill(FILE_LENGTH);
+        final long end = publication.position();
+        final long former = recordingId;
+        publication.close();
+        Await.until("stopped", () -> AeronArchive.NULL_POSITION != archive.getStopPosition(former));
+        recordingId = record(end);
+
+        purge(end - 1, Duration.ZERO);
+        assertTrue(file(former, FILE_LENGTH).exists(), "its last events are needed");
+        purge(end, Duration.ZERO);
+
+        assertFalse(file(former, FILE_LENGTH).exists());
+        assertEquals(end, archive.getStartPosition(recordingId));
+    }
+}
