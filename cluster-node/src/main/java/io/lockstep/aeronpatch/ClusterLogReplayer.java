@@ -57,7 +57,7 @@ public final class ClusterLogReplayer
     /** Loads the consensus module's previous snapshot. */
     public void loadConsensus(final Image image)
     {
-        load(image, (buffer, offset) -> consensus.onRecord(messageHeader, buffer, offset));
+        load(image, this::onConsensusRecord);
     }
 
     /** Starts the service from its previous snapshot, or from the start of the log if the image is null. */
@@ -81,7 +81,7 @@ public final class ClusterLogReplayer
         final boolean[] hasEnded = {false};
         final ControlledFragmentAssembler records = new ControlledFragmentAssembler((buffer, offset, length, header) ->
         {
-            messageHeader.wrap(buffer, offset);
+            wrapHeader("snapshot", buffer, offset);
             if (SnapshotMarkerDecoder.TEMPLATE_ID != messageHeader.templateId())
             {
                 handler.onRecord(buffer, offset);
@@ -103,18 +103,41 @@ public final class ClusterLogReplayer
         }
     }
 
-    private void onSession(final DirectBuffer buffer, final int offset)
+    void onSession(final DirectBuffer buffer, final int offset)
     {
-        if (ClientSessionDecoder.TEMPLATE_ID == messageHeader.templateId())
+        wrapHeader("service snapshot", buffer, offset);
+        if (ClientSessionDecoder.TEMPLATE_ID != messageHeader.templateId())
         {
-            final ClientSessionDecoder session =
-                new ClientSessionDecoder().wrapAndApplyHeader(buffer, offset, messageHeader);
-            final String responseChannel = session.responseChannel();
-            final byte[] encodedPrincipal = new byte[session.encodedPrincipalLength()];
-            session.getEncodedPrincipal(encodedPrincipal, 0, encodedPrincipal.length);
-            cluster.open(new ReplayedSession(
-                session.clusterSessionId(), session.responseStreamId(), responseChannel, encodedPrincipal));
+            throw unknownRecord("service snapshot", messageHeader);
         }
+        final ClientSessionDecoder session =
+            new ClientSessionDecoder().wrapAndApplyHeader(buffer, offset, messageHeader);
+        final String responseChannel = session.responseChannel();
+        final byte[] encodedPrincipal = new byte[session.encodedPrincipalLength()];
+        session.getEncodedPrincipal(encodedPrincipal, 0, encodedPrincipal.length);
+        cluster.open(new ReplayedSession(
+            session.clusterSessionId(), session.responseStreamId(), responseChannel, encodedPrincipal));
+    }
+
+    void onConsensusRecord(final DirectBuffer buffer, final int offset)
+    {
+        wrapHeader("consensus module snapshot", buffer, offset);
+        consensus.onRecord(messageHeader, buffer, offset);
+    }
+
+    private void wrapHeader(final String source, final DirectBuffer buffer, final int offset)
+    {
+        if (MessageHeaderDecoder.SCHEMA_ID != messageHeader.wrap(buffer, offset).schemaId())
+        {
+            throw unknownRecord(source, messageHeader);
+        }
+    }
+
+    /** Skipping a record that a later Aeron version adds would leave its state out of every later snapshot. */
+    static IllegalStateException unknownRecord(final String source, final MessageHeaderDecoder header)
+    {
+        return new IllegalStateException("unknown record in the " + source + ": schemaId=" + header.schemaId() +
+            " templateId=" + header.templateId());
     }
 
     /** Applies the log up to a position. The image must start at the previous snapshot's log position. */
@@ -132,10 +155,10 @@ public final class ClusterLogReplayer
         }
     }
 
-    private void onEntry(final DirectBuffer buffer, final int offset, final int length, final Header header)
+    void onEntry(final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
         final long position = header.position();
-        messageHeader.wrap(buffer, offset);
+        wrapHeader("log", buffer, offset);
         switch (messageHeader.templateId())
         {
             case SessionMessageHeaderDecoder.TEMPLATE_ID:
@@ -172,7 +195,7 @@ public final class ClusterLogReplayer
                 break;
 
             default:
-                break;
+                throw unknownRecord("log", messageHeader);
         }
     }
 

@@ -81,7 +81,7 @@ final class ConsensusModuleState
                 throw new IllegalStateException("unexpected pending service message in the consensus snapshot");
 
             default:
-                break;
+                throw ClusterLogReplayer.unknownRecord("consensus module snapshot", header);
         }
     }
 
