@@ -59,7 +59,11 @@ final class NodeContexts implements StorageContext
     private static final int PUBLICATION_TERM_LENGTH = 1024 * 1024;
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
     static final int MAX_SESSIONS = 100;
-    private static final int MAX_REPLAYS = 40;
+    /**
+     * Each replay of the log or the events fills three terms of 16 MiB. Sixteen leave a quarter of the documented 1 GiB
+     * of shared memory for the driver, the log, the event stream and client sessions.
+     */
+    private static final int MAX_REPLAYS = 16;
     private static final int ERROR_BUFFER_LENGTH = 1024 * 1024;
     /**
      * The local archive can be slow on an overloaded machine, as at start-up. Aeron's default timeout would then stop

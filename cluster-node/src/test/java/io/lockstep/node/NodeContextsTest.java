@@ -1,8 +1,13 @@
 package io.lockstep.node;
 
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import io.lockstep.node.security.Principals;
+import io.lockstep.sbe.EventStream;
+import org.agrona.SystemUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +22,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class NodeContextsTest
 {
+    /** The log and the event stream. */
+    private static final int LIVE_STREAMS = 2;
+    private static final long DRIVER_AND_SESSION_BYTES = 128L << 20;
+
     @TempDir
     private Path dir;
 
@@ -35,9 +44,22 @@ class NodeContextsTest
             (error) -> {}, () -> {});
     }
 
-    /** Each of the three can end the session, and the node with it: the archive, and its two clients in the node. */
+    /** A process that writes to a full tmpfs dies of SIGBUS. */
     @Test
-    void shouldHavePatienceWithItsOwnArchiveOnEverySide() throws IOException
+    void shouldFitAllReplaysIntoOneGibibyteOfSharedMemory() throws IOException
+    {
+        final NodeContexts contexts = contexts();
+        final long logTermLength = SystemUtil.parseSize(
+            "log", ChannelUri.parse(contexts.consensusModule().logChannel()).get(CommonContext.TERM_LENGTH_PARAM_NAME));
+        final long streamBytes = LogBufferDescriptor.PARTITION_COUNT * Math.max(logTermLength, EventStream.TERM_LENGTH);
+        final int streams = contexts.archive().maxConcurrentReplays() + LIVE_STREAMS;
+
+        assertTrue(streams * streamBytes + DRIVER_AND_SESSION_BYTES <= 1L << 30, streams + " streams");
+    }
+
+    /** A timeout in the archive or in either of its two clients would end the session, and so the node. */
+    @Test
+    void shouldExtendEveryTimeoutOfTheLocalArchive() throws IOException
     {
         final long aeronsOwnNs = AeronArchive.Configuration.MESSAGE_TIMEOUT_DEFAULT_NS;
         final NodeContexts contexts = contexts();
