@@ -71,6 +71,14 @@ class DebCheck
         }
     }
 
+    /** By default, systemd stops the whole unit when the OOM killer ends any of its processes. */
+    @Test
+    void shouldKeepTheNodeRunningWhenItsSnapshotProcessIsKilled()
+    {
+        final String unit = parts.get("data.tar.gz").text("/usr/lib/systemd/system/lockstep-node.service");
+        assertTrue(unit.contains("\nOOMPolicy=continue\n"), unit);
+    }
+
     /** dpkg replaces every file that is not listed, with what its owner wrote in it. */
     @Test
     void shouldKeepSettingsOnAnUpgrade()
