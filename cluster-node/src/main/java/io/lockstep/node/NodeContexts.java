@@ -18,12 +18,14 @@ import io.aeron.driver.ThreadingMode;
 import io.lockstep.aeronpatch.CanvassPositionLimiter;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.DatagramGuard;
+import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.aeronpatch.EndOfStreamInjector;
 import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.SetupFrameResender;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.node.security.ArchiveAuthorisation;
 import io.lockstep.node.security.ChallengeAuthenticator;
@@ -161,7 +163,7 @@ final class NodeContexts implements StorageContext
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
-            .epochClock(SlewedClock.INSTANCE::timeMs)
+            .epochClock(SlewedClock.INSTANCE)
             .sharedIdleStrategy(setupResender.runWith(idleStrategy))
             .sendChannelEndpointSupplier(setupResender::newEndpoint)
             .mtuLength(configuration.datagramBytes())
@@ -182,7 +184,7 @@ final class NodeContexts implements StorageContext
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .archiveDir(archiveDir)
             .markFileDir(aeronDir)
-            .epochClock(SlewedClock.INSTANCE::timeMs)
+            .epochClock(SlewedClock.INSTANCE)
             .deleteArchiveOnStart(false)
             .controlChannel(udp(configuration.self().archiveEndpoint()))
             .replicationChannel(replicationChannel())
@@ -234,8 +236,8 @@ final class NodeContexts implements StorageContext
             .replicationChannel(replicationChannel())
             .archiveContext(localArchive())
             .fileSyncLevel(configuration.profile().fileSyncLevel())
-            .epochClock(SlewedClock.INSTANCE::timeMs)
-            .clusterClock(SlewedClock.INSTANCE)
+            .epochClock(SlewedClock.INSTANCE)
+            .clusterClock(new SlewedClusterClock())
             .timerServiceSupplier(wakeups::newTimerService)
             .maxConcurrentSessions(MAX_SESSIONS)
             .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
@@ -265,7 +267,7 @@ final class NodeContexts implements StorageContext
             .archiveContext(localArchive())
             .clusteredService(service)
             .serviceName("exchange")
-            .epochClock(SlewedClock.INSTANCE::timeMs)
+            .epochClock(SlewedClock.INSTANCE)
             .threadFactory(watch.threadFactory("exchange-service"))
             .idleStrategySupplier(() ->
                 guard.runWith(configuration.idleMode().strategy(() -> wakeups.service(service))))
@@ -315,6 +317,7 @@ final class NodeContexts implements StorageContext
             .archiveContext(localArchive())
             .clusterArchiveContext(remoteArchive(configuration.self().archiveEndpoint()))
             .credentialsSupplier(principals.nodeCredentials())
+            .epochClock(SlewedClock.INSTANCE)
             .eventsListener(listener)
             .errorHandler(errorHandler);
     }
@@ -335,13 +338,13 @@ final class NodeContexts implements StorageContext
     @Override
     public AeronArchive connectArchive()
     {
-        return AeronArchive.connect(localArchive());
+        return DriverConnector.connect(localArchive());
     }
 
     @Override
     public AeronArchive connectArchive(final String endpoint)
     {
-        return AeronArchive.connect(remoteArchive(endpoint));
+        return DriverConnector.connect(remoteArchive(endpoint));
     }
 
     private AeronArchive.Context remoteArchive(final String endpoint)

@@ -4,13 +4,13 @@ import io.aeron.Aeron;
 import io.aeron.ChannelUri;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
-import io.aeron.RethrowingErrorHandler;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.EventRecordings;
 import io.lockstep.node.storage.SnapshotJob;
@@ -65,12 +65,11 @@ final class SnapshotProcess
     private final Aeron aeron;
     private final AeronArchive archive;
 
-    private SnapshotProcess(
-        final SnapshotJob job, final LongConsumer recordings, final Aeron aeron, final AeronArchive archive)
+    private SnapshotProcess(final SnapshotJob job, final LongConsumer recordings, final AeronArchive archive)
     {
         this.job = job;
         this.recordings = recordings;
-        this.aeron = aeron;
+        this.aeron = archive.context().aeron();
         this.archive = archive;
     }
 
@@ -108,15 +107,10 @@ final class SnapshotProcess
      */
     static void make(final SnapshotJob job, final LongConsumer recordings)
     {
-        // Without the rethrowing handler, Aeron would log a failed log entry and continue with the next.
-        try (Aeron aeron = Aeron.connect(new Aeron.Context()
-                .aeronDirectoryName(job.aeronDirectoryName())
-                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
-            AeronArchive archive = AeronArchive.connect(
-                NodeContexts.localArchive(job.aeronDirectoryName(), Principals.read(job.principalsFile()))
-                    .aeron(aeron)))
+        try (AeronArchive archive = DriverConnector.connect(
+            NodeContexts.localArchive(job.aeronDirectoryName(), Principals.read(job.principalsFile()))))
         {
-            new SnapshotProcess(job, recordings, aeron, archive).run();
+            new SnapshotProcess(job, recordings, archive).run();
         }
     }
 

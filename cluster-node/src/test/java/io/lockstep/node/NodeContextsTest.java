@@ -8,6 +8,7 @@ import io.aeron.logbuffer.LogBufferDescriptor;
 import io.lockstep.node.security.Principals;
 import io.lockstep.sbe.EventStream;
 import org.agrona.SystemUtil;
+import org.agrona.concurrent.EpochClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.Properties;
 
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class NodeContextsTest
@@ -42,6 +44,18 @@ class NodeContextsTest
         properties.setProperty("principals.file", principals.toString());
         return new NodeContexts(NodeConfiguration.of(properties), Principals.read(principals), new AgentThreadTracker(),
             (error) -> {}, () -> {});
+    }
+
+    @Test
+    void shouldGiveEveryComponentTheClockOfTheDriver() throws IOException
+    {
+        final NodeContexts contexts = contexts();
+        final EpochClock clock = contexts.mediaDriver().epochClock();
+
+        assertSame(clock, contexts.archive().epochClock());
+        assertSame(clock, contexts.consensusModule().epochClock());
+        assertSame(clock, contexts.container(null).epochClock());
+        assertSame(clock, contexts.clusterBackup(null).epochClock());
     }
 
     /** A process that writes to a full tmpfs dies of SIGBUS. */

@@ -1,6 +1,6 @@
-package io.lockstep.node;
+package io.lockstep.clock;
 
-import io.aeron.cluster.service.ClusterClock;
+import org.agrona.concurrent.EpochClock;
 
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -11,10 +11,10 @@ import java.util.function.LongSupplier;
  * tenth of the elapsed time. A step of the system clock would otherwise expire all timeouts at once, closing sessions
  * and cancelling their orders. Thread-safe.
  */
-final class SlewedClock implements ClusterClock
+public final class SlewedClock implements EpochClock
 {
-    /** Shared by all nodes in this process. */
-    static final SlewedClock INSTANCE = new SlewedClock(SlewedClock::systemNs, System::nanoTime);
+    /** Shared by the media drivers of this process and their clients. */
+    public static final SlewedClock INSTANCE = new SlewedClock(SlewedClock::systemNs, System::nanoTime);
 
     private static final int SLEW = 10;
     private static final long SLEW_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -39,8 +39,23 @@ final class SlewedClock implements ClusterClock
         return TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano();
     }
 
+    /** Returns a clock that starts at the given time, and slews from there towards the system clock. */
+    public static SlewedClock startingAt(final long epochMs)
+    {
+        final SlewedClock clock = new SlewedClock(SlewedClock::systemNs, System::nanoTime);
+        clock.offsetNs = TimeUnit.MILLISECONDS.toNanos(epochMs) - clock.slewedAtNs;
+        return clock;
+    }
+
+    /** The time in milliseconds since the epoch. */
     @Override
     public long time()
+    {
+        return TimeUnit.NANOSECONDS.toMillis(timeNs());
+    }
+
+    /** The time in nanoseconds since the epoch. */
+    public long timeNs()
     {
         final long nowNs = monotonicNs.getAsLong();
         if (nowNs - slewedAtNs >= SLEW_INTERVAL_NS)
@@ -55,17 +70,5 @@ final class SlewedClock implements ClusterClock
         final long limitNs = Math.max(0, nowNs - slewedAtNs) / SLEW;
         offsetNs += Math.max(-limitNs, Math.min(limitNs, systemNs.getAsLong() - nowNs - offsetNs));
         slewedAtNs = Math.max(slewedAtNs, nowNs);
-    }
-
-    @Override
-    public TimeUnit timeUnit()
-    {
-        return TimeUnit.NANOSECONDS;
-    }
-
-    /** The time in epoch milliseconds, for Aeron's other timeouts. */
-    long timeMs()
-    {
-        return TimeUnit.NANOSECONDS.toMillis(time());
     }
 }

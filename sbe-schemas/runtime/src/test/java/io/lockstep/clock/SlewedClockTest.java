@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.clock;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Whatever the system's clock does, time passes at nearly its own pace, and comes to the system's in the end.
+ * After a step of the system clock, time passes at nearly its normal rate and converges on the system clock.
  */
 class SlewedClockTest
 {
@@ -23,14 +23,14 @@ class SlewedClockTest
     void shouldFollowAStepSlowly(final long stepSeconds)
     {
         final SlewedClock clock = new SlewedClock(() -> systemNs, () -> monotonicNs);
-        assertEquals(systemNs, clock.time());
+        assertEquals(systemNs, clock.timeNs());
         systemNs += stepSeconds * SECOND_NS;
-        long before = clock.time();
+        long before = clock.timeNs();
         for (long i = 0; i <= 10 * Math.abs(stepSeconds); i++)
         {
             systemNs += SECOND_NS;
             monotonicNs += SECOND_NS;
-            final long passedNs = clock.time() - before;
+            final long passedNs = clock.timeNs() - before;
             assertTrue(Math.abs(passedNs - SECOND_NS) <= SECOND_NS / 10, "passed in a second: " + passedNs);
             before += passedNs;
         }
