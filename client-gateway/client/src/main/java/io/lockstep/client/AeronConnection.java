@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -104,6 +105,7 @@ final class AeronConnection implements AutoCloseable
                 .aeronDirectoryName(CommonContext.generateRandomDirName())
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
+                .epochClock(SlewedClock.INSTANCE)
                 .errorHandler(errorHandler));
             directoryName = mediaDriver.aeronDirectoryName();
             removeAtExit(new File(directoryName));

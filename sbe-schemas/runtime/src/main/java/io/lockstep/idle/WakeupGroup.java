@@ -40,6 +40,8 @@ public final class WakeupGroup
     private final List<Sleeper> conductors = new CopyOnWriteArrayList<>();
     /** Copy-on-write, so that iterating needs no lock and no iterator. */
     private volatile AgentIdleStrategy[] agents = {};
+    /** Null until the group has a driver. */
+    private volatile MediaDriver.Context driverContext;
     private volatile boolean isPolling = true;
     private volatile boolean isPollingRequested = true;
 
@@ -75,6 +77,7 @@ public final class WakeupGroup
         final ThreadFactory threads =
             null == context.sharedThreadFactory() ? Thread::new : context.sharedThreadFactory();
         conductors.add(executor);
+        driverContext = context;
         return context
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(idleStrategy)
@@ -123,6 +126,11 @@ public final class WakeupGroup
     /** Connects an Aeron client as a {@linkplain #addMember member}, with a conductor that blocks when idle. */
     public Aeron connect(final Aeron.Context context)
     {
+        if (null != driverContext && null == context.epochClock())
+        {
+            // Driver and client judge each other's heartbeats by their own clocks, so the clocks must agree.
+            context.epochClock(driverContext.epochClock());
+        }
         final ConductorIdleStrategy conductor = new ConductorIdleStrategy(this);
         final Aeron aeron = Aeron.connect(context.idleStrategy(conductor));
         conductors.add(conductor);

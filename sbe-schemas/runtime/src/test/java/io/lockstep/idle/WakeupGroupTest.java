@@ -8,6 +8,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.clock.SlewedClock;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -25,6 +26,7 @@ import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two media drivers on loopback. No sleep ends by itself, so a lost wake-up runs into the test's timeout. */
@@ -51,6 +53,7 @@ class WakeupGroupTest
         private final MediaDriver driver = MediaDriver.launch(group.configure(new MediaDriver.Context())
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .dirDeleteOnShutdown(true)
+            .epochClock(SlewedClock.INSTANCE)
             .sendChannelEndpointSupplier((udpChannel, status, context) ->
                 new SelectedSendEndpoint(udpChannel, status, context, group)
                 {
@@ -104,6 +107,12 @@ class WakeupGroupTest
     void close()
     {
         CloseHelper.closeAll(sender, receiver);
+    }
+
+    @Test
+    void shouldGiveAClientTheClockOfItsDriver()
+    {
+        assertSame(sender.driver.context().epochClock(), sender.aeron.context().epochClock());
     }
 
     @Test

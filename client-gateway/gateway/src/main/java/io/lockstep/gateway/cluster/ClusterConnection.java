@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Scrape;
@@ -47,6 +48,7 @@ public final class ClusterConnection implements AutoCloseable
                 CommonContext.generateRandomDirName() : settings.aeronDirectory())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
+            .epochClock(SlewedClock.INSTANCE)
             .errorHandler(errorHandler));
         counters = new CountersReader(
             driver.context().countersMetaDataBuffer(), driver.context().countersValuesBuffer());

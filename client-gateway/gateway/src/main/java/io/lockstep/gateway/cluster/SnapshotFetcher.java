@@ -1,10 +1,13 @@
 package io.lockstep.gateway.cluster;
 
+import io.aeron.Aeron;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.TimeoutException;
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.gateway.model.SnapshotModel;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
@@ -75,8 +78,14 @@ final class SnapshotFetcher
 
     private AeronArchive connect(final String endpoint)
     {
-        return AeronArchive.connect(new AeronArchive.Context()
+        final Aeron aeron = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(aeronDirectory)
+            .epochClock(SlewedClock.INSTANCE)
+            .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
+        // The archive client closes the Aeron client, also when it fails to connect.
+        return AeronArchive.connect(new AeronArchive.Context()
+            .aeron(aeron)
+            .ownsAeronClient(true)
             .controlRequestChannel("aeron:udp?endpoint=" + endpoint)
             .controlResponseChannel("aeron:udp?endpoint=" + settings.egressHost() + ":0")
             .credentialsSupplier(key));
