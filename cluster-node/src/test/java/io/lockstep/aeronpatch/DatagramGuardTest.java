@@ -26,9 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * A request passes when it holds as many bytes as it says, wherever in a datagram it is.
- */
+/** A request passes only if it contains the bytes that it declares, at any position in a datagram. */
 class DatagramGuardTest
 {
     private static final int INGRESS = AeronCluster.Configuration.ingressStreamId();

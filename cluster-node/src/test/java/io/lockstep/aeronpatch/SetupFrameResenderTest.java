@@ -23,9 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * The driver's own clock stands still here. So it sends each datagram once, and what comes again is repeated.
- */
+/** The driver's clock is frozen, so it sends each setup frame once. Any further frame comes from the resender. */
 @Tag("system")
 @Timeout(60)
 class SetupFrameResenderTest

@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-/** A recording whose frames are 1,056 bytes long, so that the fourth lies on two pages. */
+/** Uses a recording with frames of 1,056 bytes, so that the fourth frame straddles a page boundary. */
 class TornRecordingRepairerTest
 {
     private static final int FILE_LENGTH = 128 * 1024;

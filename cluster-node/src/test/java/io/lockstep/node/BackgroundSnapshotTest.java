@@ -27,10 +27,7 @@ import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * All nodes are killed while one of them makes a snapshot in the background, at each stage of it. They start again with
- * all that was acknowledged.
- */
+/** Kills all nodes at each stage of a background snapshot. They must recover every acknowledged command. */
 @Tag("system")
 @Timeout(600)
 class BackgroundSnapshotTest

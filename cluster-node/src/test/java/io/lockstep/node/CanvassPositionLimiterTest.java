@@ -17,8 +17,8 @@ import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * A leader whose only follower is gone, and a former leader that says it has a long log. The log goes on by itself, ten
- * times a second, whenever two nodes count as having it.
+ * A leader has lost its only follower, and a former leader claims a long log. Timer ticks advance the commit position
+ * whenever two nodes count towards the quorum.
  */
 @Tag("system")
 @Timeout(120)

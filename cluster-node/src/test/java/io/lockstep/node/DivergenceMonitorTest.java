@@ -11,9 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * A node stops when most nodes agree on something else, and only then. It counts each difference that it sees.
- */
+/** A node stops only if a majority agrees on another hash. It counts every difference that it sees. */
 class DivergenceMonitorTest
 {
     @ParameterizedTest

@@ -17,9 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * Node 1 is a server here, and node 0 watches it.
- */
+/** Node 0 monitors a stub server that stands in for node 1. */
 @Timeout(60)
 class FailureDetectorTest
 {

@@ -29,8 +29,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * What a node takes as a snapshot at some place of the log, the second process makes byte for byte: Aeron's parts and
- * the core's.
+ * The snapshot process must write the same bytes as the node does at that log position, in Aeron's records and the
+ * core's.
  */
 @Tag("system")
 @Timeout(120)

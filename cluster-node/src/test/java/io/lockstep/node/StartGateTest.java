@@ -30,9 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Nodes that come to their gate, among others of which only the pages are there.
- */
+/** Runs the start gate against stub peers that only serve status pages. */
 @Tag("system")
 @Timeout(60)
 class StartGateTest

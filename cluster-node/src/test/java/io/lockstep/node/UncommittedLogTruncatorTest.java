@@ -21,9 +21,7 @@ import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * A leader that crashed with commands which nobody else has comes back without them, before it counts in a quorum.
- */
+/** A crashed leader drops its unreplicated log entries before it counts in a quorum again. */
 @Tag("system")
 @Timeout(90)
 class UncommittedLogTruncatorTest

@@ -11,8 +11,8 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 
 /**
- * Commands for accounts, money and fees, written to a fixture's buffer. Each method tells the message's length; the
- * encoders stay open for a test to change a field.
+ * Encodes account, money and fee commands into a fixture's buffer. Each method returns the message's length, and leaves
+ * its encoder wrapped so that a test can change a field.
  */
 final class AccountMessages
 {

@@ -22,7 +22,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The exchange records who asked for a command and why, and does the command as if it came alone. */
+/** The exchange records who requested a command and why, and applies the command as if it had no envelope. */
 class AttributionTest
 {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;

@@ -63,7 +63,8 @@ import org.agrona.ExpandableArrayBuffer;
 import java.util.Arrays;
 
 /**
- * Commands as messages of the client protocol: encodes into its buffer and tells the length; 0 for what is no message.
+ * Encodes the oracle's commands as client protocol messages. Returns each message's length, or 0 for a command that has
+ * no message.
  */
 final class CommandWire implements CommandTarget<Integer>
 {

@@ -39,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A copy of a command gets the first copy's verdict, whatever has changed since, and has no effect. */
+/** A duplicate command gets the original's verdict and has no effect, even if the state has changed since. */
 class DeduplicatorTest
 {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;

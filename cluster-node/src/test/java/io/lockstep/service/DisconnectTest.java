@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What becomes of a trader's orders when nobody is there any more to watch them. */
+/** Cancel-on-disconnect: a trader's orders are cancelled when its last session closes. */
 class DisconnectTest
 {
     private static final String WISHES = "TRADER,CANCEL_ON_DISCONNECT";

@@ -12,9 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * A client that stops reading never makes the cluster wait, and is closed when its replies need too much room.
- */
+/** A client that stops reading never blocks the cluster, and is closed when its backlog overflows. */
 class EgressTest
 {
     private static final long TAKEN = 1;

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A batch puts the same bytes into the log as one claim after the other. */
+/** A batch writes the same bytes to the log buffer as a sequence of claims does. */
 @Tag("system")
 @Timeout(60)
 class EventBatchTest

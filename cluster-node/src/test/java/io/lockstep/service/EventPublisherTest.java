@@ -24,9 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * The event stream's promises, without a stream.
- */
+/** Tests the event stream's guarantees without Aeron. */
 class EventPublisherTest
 {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;

@@ -27,8 +27,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Nodes of the first release share a cluster with today's. So today's must refuse whatever those refuse, and change as
- * little by it, until the feature level is raised.
+ * During a rolling upgrade, old and new nodes share a cluster. Until the feature level is raised, a new node must
+ * reject the same commands as an old one, with the same effect.
  */
 class FeatureLevelTest
 {

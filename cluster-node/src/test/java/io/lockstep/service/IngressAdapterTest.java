@@ -29,9 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-/**
- * Nothing that comes in is believed before it was looked at.
- */
+/** Every incoming message is validated and authorised before it reaches the core. */
 class IngressAdapterTest
 {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;

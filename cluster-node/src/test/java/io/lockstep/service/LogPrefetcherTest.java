@@ -16,9 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * How far the log is looked into. That nothing depends on what is seen there, {@link ReplicaSimulationTest} shows.
- */
+/** Tests how far the prefetcher reads ahead. {@link ReplicaSimulationTest} shows that no state depends on it. */
 class LogPrefetcherTest
 {
     private static final int RUNS = 20_000;

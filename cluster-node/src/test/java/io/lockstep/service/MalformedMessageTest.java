@@ -45,8 +45,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Every message of the client protocol, spoilt in every way a frame can be: it is refused, or passed over where it is
- * never answered, and nothing changes. And whatever bytes come, nothing is thrown, and what is refused changes nothing.
+ * Corrupts every message of the client protocol. Each is rejected, or ignored if it never gets a reply. No input causes
+ * an exception, and a rejected message changes no state.
  */
 class MalformedMessageTest
 {

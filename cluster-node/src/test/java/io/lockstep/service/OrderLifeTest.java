@@ -35,9 +35,7 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * What becomes of an order after it was accepted, as the event stream and the sessions see it.
- */
+/** Follows an accepted order through the event stream and the sessions' execution reports. */
 class OrderLifeTest
 {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;

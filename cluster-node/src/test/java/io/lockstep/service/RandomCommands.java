@@ -7,9 +7,7 @@ import io.lockstep.testing.TestClient;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Sends real nodes what the oracle plays with: commands of every kind, with ids and amounts up to their bounds.
- */
+/** Sends the oracle's random commands to real nodes: every kind, with ids and amounts up to their limits. */
 public final class RandomCommands
 {
     private final CommandWire wire = new CommandWire();

@@ -14,8 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node of a simulation: applies the entries of a log one after another, keeps snapshots and a recording of its
- * events, and after a crash has those and nothing else.
+ * A simulated node. It applies log entries in order, and keeps only its snapshots and recorded events across a crash.
  */
 final class Replica
 {

@@ -33,9 +33,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The service without Aeron: messages in, events and replies out, all kept.
- */
+/** Runs the service without Aeron, and captures all its events and replies. */
 final class ServiceFixture
 {
     static final long CHAIN_ID = 42;

@@ -29,9 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * A snapshot is all of the state or nothing.
- */
+/** A snapshot restores the complete state, or fails to load. */
 class SnapshotTest
 {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;

@@ -26,9 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * All nodes lose their disks, and go on from a backup that was made while they traded.
- */
+/** All nodes lose their disks, and recover from a backup that was taken during trading. */
 @Tag("system")
 @Timeout(120)
 class BackupTest

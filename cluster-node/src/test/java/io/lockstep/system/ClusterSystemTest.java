@@ -31,9 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Three real nodes: what one does all do, whatever happens to one of them, or to all.
- */
+/** Three real nodes stay identical through the failure of one or all of them. */
 @Tag("system")
 @Timeout(90)
 class ClusterSystemTest

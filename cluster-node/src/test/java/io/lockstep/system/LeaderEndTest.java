@@ -11,9 +11,7 @@ import java.time.Duration;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-/**
- * Nodes that would wait ten minutes for a silent leader. So whenever they elect another, they knew that it had ended.
- */
+/** The leader timeout is ten minutes, so any election shows that the followers detected the leader's exit. */
 @Tag("system")
 @Timeout(120)
 class LeaderEndTest

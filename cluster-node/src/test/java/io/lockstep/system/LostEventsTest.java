@@ -19,9 +19,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Nobody waits for the disk to have the events, only for the log. What a power cut takes of them, the log yields again.
- */
+/** Only the log is fsynced before commit. Log replay regenerates the events that a power loss destroys. */
 @Tag("system")
 @Timeout(120)
 class LostEventsTest

@@ -45,9 +45,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * One real node: who may do what, who hears what, and what stops it.
- */
+/** Tests one real node: authorisation, routing of reports, and the failures that stop it. */
 @Tag("system")
 @Timeout(60)
 class NodeSystemTest

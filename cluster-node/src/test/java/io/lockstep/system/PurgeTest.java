@@ -25,10 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Nodes delete the part of the log that nobody needs, and old events. A node that was away comes back,
- * and so does one without data.
- */
+/** Nodes purge old log segments and events. A node that was offline still rejoins, and so does one without data. */
 @Tag("system")
 @Timeout(240)
 class PurgeTest

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * A client that would wait an hour for the next leader. So when its session ends, it was told.
- */
+/** The client's leader timeout is an hour, so a closed session shows that the cluster notified it. */
 @Tag("system")
 @Timeout(120)
 class RestartTest

@@ -25,9 +25,7 @@ import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Real nodes that nobody tells to take a snapshot.
- */
+/** Real nodes take snapshots on schedule, without a request. */
 @Tag("system")
 @Timeout(240)
 class ScheduledSnapshotTest

@@ -21,9 +21,7 @@ import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * A client that asks much and reads late gets every answer, once and in order, and delays nobody.
- */
+/** A client that sends many queries and reads late gets every reply once and in order, and delays no other client. */
 @Tag("system")
 @Timeout(60)
 class SlowReaderTest

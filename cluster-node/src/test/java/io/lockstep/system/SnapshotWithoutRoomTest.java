@@ -28,9 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/**
- * Three nodes on one disk that somebody else fills: they take no snapshot and trade on. Needs root for the disk.
- */
+/** Three nodes share a disk that fills up. Their snapshots fail and trading continues. Mounting the disk needs root. */
 @Tag("system")
 @Timeout(120)
 class SnapshotWithoutRoomTest

@@ -22,9 +22,7 @@ import java.nio.file.Path;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * The disk spoils the newest snapshot. The node starts from the one before it, and comes to the same state.
- */
+/** If the newest snapshot is corrupt, the node recovers from the previous one and reaches the same state. */
 @Tag("system")
 @Timeout(240)
 class CorruptSnapshotInvalidatorTest

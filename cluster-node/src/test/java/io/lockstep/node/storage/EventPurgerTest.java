@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A real archive, with files as short as the event stream allows. */
+/** Uses a real archive with the shortest segments that the event stream allows. */
 @Tag("system")
 @Timeout(60)
 class EventPurgerTest
