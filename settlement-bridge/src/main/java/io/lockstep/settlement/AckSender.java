@@ -80,7 +80,7 @@ final class AckSender extends Stoppable
                 {
                     if (!ex.toString().equals(lastReason))
                     {
-                        LOG.warn("ack sender will reconnect until it works: {}", ex.toString());
+                        LOG.warn("ack sender failed; reconnecting: {}", ex.toString());
                     }
                     lastReason = ex.toString();
                     pause(RETRY_NS);

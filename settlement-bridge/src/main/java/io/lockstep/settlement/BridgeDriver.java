@@ -109,7 +109,7 @@ public final class BridgeDriver
         }
         catch (final DriverTimeoutException ex)
         {
-            LOG.warn("a driver was killed while it began in {}: {}", aeronDir, ex.getMessage());
+            LOG.warn("media driver was killed during start-up in {}: {}", aeronDir, ex.getMessage());
             return false;
         }
         final MappedByteBuffer cnc = context.mapExistingCncFile(LOG::debug);

@@ -21,18 +21,18 @@ final class BridgeMetrics
     private static final Metric EVENT_SEQ = LIST.gauge("lockstep_bridge_event_seq",
         "Last event that was received, journaled, stored by kafka or cql, or acknowledged to the nodes.", "stage");
     private static final Metric STATE = LIST.gauge("lockstep_bridge_state",
-        "0: works, 1: tries again until it works, 2: has stopped until a person has looked, " +
-        "3: another bridge writes, 4: paused by an operator.", "part");
+        "0: running, 1: retrying, 2: halted until an operator intervenes, 3: standby, 4: paused by an operator.",
+        "part");
     private static final Metric STORED =
-        LIST.counter("lockstep_bridge_stored_events_total", "Events that a store has taken.", "sink");
+        LIST.counter("lockstep_bridge_stored_events_total", "Events that a store has acknowledged.", "sink");
     private static final Metric BATCHES =
-        LIST.counter("lockstep_bridge_batches_total", "Batches in which a store has taken them.", "sink");
+        LIST.counter("lockstep_bridge_batches_total", "Batches that a store has acknowledged.", "sink");
     private static final Metric AGES = LIST.histogram("lockstep_bridge_event_age_seconds",
-        "Time from a command to its event here, or in a store. Needs clocks that agree.", "stage");
+        "Latency from a command until its event is received or stored. Needs synchronised clocks.", "stage");
     private static final Metric SILENCE = LIST.gauge(
-        "lockstep_bridge_silence_seconds", "Time since the last event was received. An exchange at rest has none.");
+        "lockstep_bridge_silence_seconds", "Time since the last event was received. An idle exchange emits no events.");
     private static final Metric OPERATIONS = LIST.counter("lockstep_bridge_operations_total",
-        "Records of balance.operations that were answered as applied or refused.", "result");
+        "Records of balance.operations that were answered, by result.", "result");
     private static final Metric OPERATIONS_WAITING = LIST.gauge("lockstep_bridge_operations_waiting",
         "Unanswered records in this bridge's partitions of balance.operations, at its last poll.");
     private static final Metric OPERATIONS_STALLED = LIST.gauge("lockstep_bridge_operations_stalled_seconds",

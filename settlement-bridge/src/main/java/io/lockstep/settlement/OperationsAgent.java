@@ -75,7 +75,7 @@ final class OperationsAgent extends Stoppable
             final String reason = (ex instanceof ExecutionException ? ex.getCause() : ex).toString();
             if (!reason.equals(status.error()))
             {
-                LOG.warn("balance.operations will be opened again until it works: {}", reason);
+                LOG.warn("balance.operations consumer failed; reopening: {}", reason);
             }
             status.retrying(reason);
             pause(RETRY_NS);

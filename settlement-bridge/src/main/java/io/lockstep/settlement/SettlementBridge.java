@@ -107,7 +107,7 @@ public final class SettlementBridge implements AutoCloseable
     @Override
     public void close()
     {
-        LOG.info("bridge stops");
+        LOG.info("bridge stopping");
         runners.forEach(SinkRunner::stop);
         tail.stop();
         acks.stop();
@@ -193,7 +193,7 @@ public final class SettlementBridge implements AutoCloseable
         }
         try
         {
-            LOG.error("ALARM thread {} died, so the bridge exits", thread.getName(), failure);
+            LOG.error("ALARM thread {} died; the bridge exits", thread.getName(), failure);
             flushLog();
         }
         finally

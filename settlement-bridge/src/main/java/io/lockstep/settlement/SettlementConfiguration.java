@@ -35,10 +35,11 @@ public final class SettlementConfiguration
 
     static final Settings KEYS = new Settings();
 
-    private static final Setting<String> HTTP_HOST =
-        KEYS.add("http.host", Rule.host(), "127.0.0.1", "address of /livez, /readyz and /status");
+    private static final Setting<String> HTTP_HOST = KEYS.add(
+        "http.host", Rule.host(), "127.0.0.1",
+        "bind address of the status server: /livez, /readyz, /status and /metrics");
     private static final Setting<Long> HTTP_PORT =
-        KEYS.add("http.port", Rule.number(0, 65_535, ""), "3011", "port of the same, 0 for any");
+        KEYS.add("http.port", Rule.number(0, 65_535, ""), "3011", "port of the status server; 0 selects a free port");
     private static final Setting<String> CLUSTER_INGRESS =
         KEYS.addRequired("cluster.ingress", Rule.members(), "ingress endpoint of each node, by its id");
     private static final Setting<List<Endpoint>> CLUSTER_ARCHIVES =
@@ -49,51 +50,53 @@ public final class SettlementConfiguration
         "cluster.key.file", Rule.path(), "one line <principalId>:<base64 secret>, of a principal with role BRIDGE");
     private static final Setting<Path> OPERATIONS_KEY_FILE = KEYS.addOptional(
         "operations.key.file", Rule.path(), "none",
-        "the same of a principal with role CASHIER; with it the bridge takes balance.operations to the exchange");
+        "key file of a principal with role CASHIER; if set, the bridge submits balance.operations to the exchange");
     private static final Setting<Path> AERON_DIR = KEYS.addRequired(
-        "aeron.dir", Rule.path(), "folder of the media driver; the bridge starts a driver there unless one runs");
+        "aeron.dir", Rule.path(),
+        "Aeron directory; the bridge launches an embedded media driver unless one is running there");
     private static final Setting<Path> JOURNAL_DIR =
-        KEYS.addRequired("journal.dir", Rule.path(), "folder of the journal, a cache that may be deleted");
+        KEYS.addRequired("journal.dir", Rule.path(), "directory of the event journal, a cache that may be deleted");
     private static final Setting<List<Endpoint>> KAFKA_BOOTSTRAP =
-        KEYS.add("kafka.bootstrap", Rule.endpoints(), "127.0.0.1:9093", "brokers to ask for all others");
+        KEYS.add("kafka.bootstrap", Rule.endpoints(), "127.0.0.1:9093", "Kafka bootstrap brokers");
     private static final StoreAccess.Keys KAFKA_ACCESS = new StoreAccess.Keys(KEYS, "kafka");
     private static final Setting<SaslMechanism> KAFKA_SASL_MECHANISM = KEYS.add(
         "kafka.sasl.mechanism", Rule.choice(SaslMechanism.class), "scram_sha_512",
-        "how the password of kafka.key.file is proved");
+        "SASL mechanism for the credentials in kafka.key.file");
     private static final Setting<Long> KAFKA_REPLICATION =
-        KEYS.add("kafka.replication", Rule.number(1, 9, ""), "1", "replicas of each topic");
+        KEYS.add("kafka.replication", Rule.number(1, 9, ""), "1", "replication factor of each topic");
     private static final Setting<Long> KAFKA_RETENTION_BALANCES_MS = KEYS.add(
         "kafka.retention.balances.ms", Rule.number(-1, Long.MAX_VALUE, "ms"),
         Long.toString(KAFKA_RETENTION_DEFAULT_MS),
-        "how long balance.events and balance.operations are kept, -1 for ever");
+        "retention of balance.events and balance.operations; -1 for ever");
     private static final Setting<Long> KAFKA_BATCH_INTERVAL_MS = KEYS.add(
         "kafka.batch.interval.ms", Rule.number(0, 10_000, "ms"), "0",
-        "least time between batches that are not full; fewer batches cost less");
+        "minimum interval between batches that are not full; a longer one trades latency for less load");
     private static final Setting<List<Endpoint>> CQL_CONTACT =
-        KEYS.add("cql.contact", Rule.endpoints(), "127.0.0.1:9042", "nodes of the store to ask for all others");
+        KEYS.add("cql.contact", Rule.endpoints(), "127.0.0.1:9042", "contact points of the CQL store");
     private static final StoreAccess.Keys CQL_ACCESS = new StoreAccess.Keys(KEYS, "cql");
     private static final Setting<String> CQL_DATACENTER =
-        KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "the store's data centre that the bridge is in");
+        KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "local data centre of the CQL driver");
     private static final Setting<String> CQL_KEYSPACE = KEYS.add(
         "cql.keyspace", Rule.matching("a small letter, then at most 47 small letters, digits and _",
         Pattern.compile("[a-z][a-z0-9_]{0,47}")), "trading", "keyspace of all tables");
     private static final Setting<String> CQL_KEYSPACE_REPLICATION = KEYS.add(
         "cql.keyspace.replication", Rule.matching("a CQL map in braces", Pattern.compile("\\{[^#]*}")),
-        "{'class':'SimpleStrategy','replication_factor':1}", "replication of a keyspace that the bridge makes");
+        "{'class':'SimpleStrategy','replication_factor':1}",
+        "replication map, used if the bridge creates the keyspace");
     private static final Setting<String> CQL_KEYSPACE_OPTIONS = KEYS.add(
         "cql.keyspace.options", Rule.matching("options of CREATE KEYSPACE that begin with AND",
         Pattern.compile("(?i:AND\\s(?:[^'\"#]|'[^']*')*+)?")),
-        "", "more options of that keyspace, such as AND tablets={'enabled':false}");
+        "", "further CREATE KEYSPACE options, such as AND tablets={'enabled':false}");
     private static final Setting<Long> CQL_BATCH_PARTITIONS = KEYS.add(
         "cql.batch.partitions", Rule.number(1, 100, "partitions"), "8",
-        "how many share a request; 1 where the driver routes by token");
+        "partitions per unlogged batch; use 1 with token-aware routing");
     private static final Setting<Long> CQL_RANGES = KEYS.add(
-        "cql.ranges", Rule.number(1, 64, "parts"), "1",
-        "parts that the rows are divided into, each with a writer of its own; the same for all bridges of a store");
+        "cql.ranges", Rule.number(1, 64, "shards"), "1",
+        "number of shards of the rows, each with its own writer; must be equal on all bridges of a store");
     private static final Setting<String> CQL_RANGES_OWN = KEYS.addOptional(
-        "cql.ranges.own", Rule.matching("numbers of parts, from 1 on, separated by commas",
+        "cql.ranges.own", Rule.matching("comma-separated shard numbers, from 1",
         Pattern.compile("[1-9][0-9]?(,[1-9][0-9]?)*")), "all",
-        "parts that this bridge writes; others only while nobody does");
+        "shards that this bridge prefers; it writes other shards only while they have no writer");
     private static final Setting<Long> CQL_SYNC_MS = KEYS.add(
         "cql.sync.ms", Rule.number(0, 600_000, "ms"), "10000",
         "commitlog_sync_period of the store, 0 where commitlog_sync is batch or group");
@@ -103,19 +106,19 @@ public final class SettlementConfiguration
         RecordKind.STATISTICS, retention("statistics", "candles and statistics of accounts are")));
     private static final Setting<Long> CQL_BATCH_INTERVAL_MS = KEYS.add(
         "cql.batch.interval.ms", Rule.number(0, 10_000, "ms"), "0",
-        "least time between batches that are not full; fewer batches cost less");
+        "minimum interval between batches that are not full; a longer one trades latency for less load");
     private static final Setting<Long> CQL_TRADES_INTERVAL_MS = KEYS.add(
         "cql.trades.interval.ms", Rule.number(0, 10_000, "ms"), "20",
-        "the same for settled_trades and balances, which are written ahead of the other tables");
+        "minimum interval between batches of settled_trades and balances, which are written ahead of the other tables");
     private static final Setting<Long> CQL_MAX_IN_FLIGHT = KEYS.add(
         "cql.max.in.flight", Rule.number(1, 512, "requests"), "128",
-        "unacknowledged requests for those other tables; trades queue behind them in a busy store");
+        "in-flight request limit for tables other than settled_trades and balances; a higher one can delay trades");
     private static final Setting<String> CQL_TABLES_OMIT = KEYS.addOptional(
         "cql.tables.omit", Rule.matching("ledger, history or statistics, separated by commas",
         Pattern.compile("(ledger|history|statistics)( *, *(ledger|history|statistics))*")), "none",
-        "groups of tables that are not written; the same for all bridges of a store");
+        "table groups that are not written; must be equal on all bridges of a store");
     private static final Setting<Long> BATCH_MAX_EVENTS = KEYS.add(
-        "batch.max.events", Rule.number(1, 10_000, "events"), "1000", "most events that a sink makes durable together");
+        "batch.max.events", Rule.number(1, 10_000, "events"), "1000", "maximum events per batch of a sink");
     private static final Setting<Long> VERIFY_WAIT_MS = KEYS.add(
         "verify.wait.ms", Rule.number(0, 3_600_000, "ms"), "30000", "how long verify waits for the sinks to catch up");
 
@@ -166,7 +169,7 @@ public final class SettlementConfiguration
         final int last = ownRanges().max().orElse(1);
         if (last > cqlRanges())
         {
-            throw new SettingsException(CQL_RANGES_OWN.name() + ": must be parts from 1 to " + cqlRanges() +
+            throw new SettingsException(CQL_RANGES_OWN.name() + ": must be shards from 1 to " + cqlRanges() +
                 ", the value of " + CQL_RANGES.name() + ", not " + last);
         }
     }

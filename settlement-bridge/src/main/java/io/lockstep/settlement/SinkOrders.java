@@ -25,11 +25,11 @@ final class SinkOrders
         /** Continue after a pause, or after a halt whose cause has been fixed. */
         RESUME("(?s).*", "anything"),
         /** Wipe the store and refill it from the nodes' recording. */
-        REBUILD("[a-z. ]*", "topics with a blank between them, or nothing"),
+        REBUILD("[a-z. ]*", "space-separated topics, or nothing"),
         /** Rewrite all events after a given eventSeq. */
-        RESET("[0-9]{1,18}", "the number of an event"),
+        RESET("[0-9]{1,18}", "an eventSeq"),
         /** Skip the event at which the sink has halted. */
-        SKIP("[0-9]{1,18} .+", "the number of an event and a reason");
+        SKIP("[0-9]{1,18} .+", "an eventSeq and a reason");
 
         private final String pattern;
         private final String rule;
@@ -76,7 +76,7 @@ final class SinkOrders
             }
             if (!text.isEmpty())
             {
-                LOG.error("{} must hold {} but holds: {}", file(order), order.rule, text);
+                LOG.error("{} must contain {}, not: {}", file(order), order.rule, text);
                 done(order);
             }
             return null;

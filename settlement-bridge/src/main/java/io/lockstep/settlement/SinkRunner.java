@@ -167,7 +167,7 @@ final class SinkRunner extends Stoppable
                     // The reset would fail again on every resume.
                     orders.done(SinkOrders.Order.RESET);
                 }
-                halt("the nodes do not continue what the store holds: " + ex.getMessage());
+                halt("the nodes' recording does not continue from the store's position: " + ex.getMessage());
             }
             catch (final Exception ex)
             {
@@ -228,7 +228,7 @@ final class SinkRunner extends Stoppable
         final String rebuild = orders.read(SinkOrders.Order.REBUILD);
         if (null != rebuild)
         {
-            startAgain("is emptied and filled again: " + rebuild);
+            startAgain("is wiped and rebuilt: " + rebuild);
             requireFirstEvent();
             sink.wipe(rebuild);
             orders.done(SinkOrders.Order.REBUILD);
@@ -236,7 +236,7 @@ final class SinkRunner extends Stoppable
         else if (Stage.HALTED == stage && null != orders.read(SinkOrders.Order.SKIP) ||
             0 == resetUntil && null != orders.read(SinkOrders.Order.RESET))
         {
-            startAgain("looks at an order");
+            startAgain("reopens for an operator command");
         }
     }
 
@@ -250,7 +250,7 @@ final class SinkRunner extends Stoppable
             {
                 if (isStopped() || System.nanoTime() - begunNs > FIRST_EVENT_TIMEOUT_NS)
                 {
-                    throw new IllegalStateException("not emptied yet: no node has sent the first event");
+                    throw new IllegalStateException("rebuild postponed: no node has delivered event 1");
                 }
                 pause(IDLE_NS);
             }
@@ -259,8 +259,8 @@ final class SinkRunner extends Stoppable
         {
             orders.done(SinkOrders.Order.REBUILD);
             throw new SinkHaltedException(
-                "not emptied, because it could not be filled again; resume goes on with what it has: " +
-                ex.getMessage());
+                "rebuild rejected: the nodes cannot replay from event 1; the store is unchanged, and resume " +
+                "continues it: " + ex.getMessage());
         }
     }
 
@@ -298,7 +298,7 @@ final class SinkRunner extends Stoppable
         {
             if (Stage.STANDING_BY != stage)
             {
-                LOG.info("sink {} stands by: {} writes", sink.name(), writer);
+                LOG.info("sink {} is on standby: {} holds the writer lease", sink.name(), writer);
             }
             status.standingBy(writer + " writes");
             return Stage.STANDING_BY;
@@ -322,7 +322,7 @@ final class SinkRunner extends Stoppable
         resetAfter = Long.parseLong(reset);
         if (resetAfter >= held.eventSeq())
         {
-            LOG.warn("sink {} has nothing after event {} to write again", sink.name(), reset);
+            LOG.warn("sink {} ignores the reset: it has no event after {}", sink.name(), reset);
             resetAfter = 0;
             orders.done(SinkOrders.Order.RESET);
             return held;
@@ -342,7 +342,7 @@ final class SinkRunner extends Stoppable
         final String reason = describe(ex);
         if (!reason.equals(lastReason))
         {
-            LOG.warn("sink {} will be reopened until it works: {}", sink.name(), reason);
+            LOG.warn("sink {} will be reopened after a failure: {}", sink.name(), reason);
         }
         lastReason = reason;
         status.retrying(reason);
@@ -362,7 +362,7 @@ final class SinkRunner extends Stoppable
 
     private void distrustJournal(final JournalDamagedException ex)
     {
-        LOG.warn("sink {} distrusts the journal: {}", sink.name(), ex.getMessage());
+        LOG.warn("sink {} found the journal corrupt: {}", sink.name(), ex.getMessage());
         journalDamaged.accept(ex.getMessage());
         leave(Stage.WAITING);
         stage = Stage.WAITING;
@@ -425,7 +425,7 @@ final class SinkRunner extends Stoppable
         {
             flushUntil = lastEventSeq;
             throw new IllegalStateException(
-                "a batch was rejected, so the batches are written one at a time: " + rejection.getMessage(), rejection);
+                "a batch was rejected; retrying without pipelining: " + rejection.getMessage(), rejection);
         }
     }
 
@@ -471,7 +471,7 @@ final class SinkRunner extends Stoppable
         nextBatchNs = System.nanoTime();
         if (position.eventSeq() + 1 < journal.firstEventSeq())
         {
-            LOG.info("sink {} reads events from {} on from the nodes, since the journal begins at {}",
+            LOG.info("sink {} replays from the nodes at event {}, because the journal starts at event {}",
                 sink.name(), position.eventSeq() + 1, journal.firstEventSeq());
             recorded = new RecordedEvents(recording, position);
             suspectSinceNs = 0;
@@ -565,7 +565,7 @@ final class SinkRunner extends Stoppable
                 throw new SinkHaltedException("event " + last.eventSeq() + ": " + ex.getMessage());
             }
             oneByOneUntil = last.eventSeq();
-            throw new IllegalStateException("a batch was refused, so its events are written one by one: " +
+            throw new IllegalStateException("a batch was rejected; retrying its events singly: " +
                 ex.getMessage(), ex);
         }
         moveTo(last);

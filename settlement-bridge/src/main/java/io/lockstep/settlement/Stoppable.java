@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A loop that runs on its own daemon thread until it is stopped. Any thread may stop or close it. */
 abstract class Stoppable implements Runnable, AutoCloseable
 {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final long GRACE_PERIOD_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
 
     private final Thread thread;
@@ -72,7 +72,7 @@ abstract class Stoppable implements Runnable, AutoCloseable
         stop();
         try
         {
-            thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(stoppedNs + PATIENCE_NS - System.nanoTime())));
+            thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(stoppedNs + GRACE_PERIOD_NS - System.nanoTime())));
             if (thread.isAlive())
             {
                 // The thread is blocked on a store that may never respond.

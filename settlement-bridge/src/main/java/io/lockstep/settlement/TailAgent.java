@@ -165,7 +165,7 @@ final class TailAgent extends Stoppable
         final String reason = damage.getAndSet(null);
         if (null != reason)
         {
-            LOG.warn("journal thrown away: {}", reason);
+            LOG.warn("journal discarded: {}", reason);
             journal.discard();
         }
         if (journal.lastEventSeq() > 0)
@@ -271,11 +271,12 @@ final class TailAgent extends Stoppable
         error = ex.getMessage();
         if (Start.JOURNAL == start && journal.lastEventSeq() > 0)
         {
-            journalDamaged("the cluster does not continue it: " + ex.getMessage());
+            journalDamaged("the nodes' recording does not continue from its last event: " + ex.getMessage());
         }
         else if (Start.SINKS == start)
         {
-            LOG.warn("the cluster does not continue the sinks' position, asking for its beginning: {}", error);
+            LOG.warn("the nodes' recording does not continue from the sinks' position; replaying from event 1: {}",
+                error);
             start = Start.BEGINNING;
         }
         else

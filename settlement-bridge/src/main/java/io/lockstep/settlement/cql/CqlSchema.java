@@ -263,7 +263,7 @@ public final class CqlSchema
         {
             throw new SinkHaltedException("the store's schema is version " + version + ", this bridge writes " +
                 VERSION + (version > VERSION ? ": it must be upgraded" :
-                ": drop the keyspace " + keyspace + " or name another; it is filled again from the first event"));
+                ": drop the keyspace " + keyspace + " or name another; it is rebuilt from event 1"));
         }
     }
 }

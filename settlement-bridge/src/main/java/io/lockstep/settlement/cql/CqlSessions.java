@@ -79,7 +79,7 @@ public final class CqlSessions
         }
         catch (final AllNodesFailedException ex)
         {
-            throw new IllegalStateException("no session with the store: " + reason(ex), ex);
+            throw new IllegalStateException("cannot connect to the CQL store: " + reason(ex), ex);
         }
     }
 

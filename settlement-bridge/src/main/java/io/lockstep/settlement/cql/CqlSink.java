@@ -268,7 +268,7 @@ public final class CqlSink implements EventSink
     private RuntimeException unlessKeyspaceIsGone(final SinkHaltedException rejection)
     {
         return CqlSchema.exists(session, configuration) ?
-            rejection : new IllegalStateException("the keyspace is gone, and will be filled again", rejection);
+            rejection : new IllegalStateException("the keyspace was dropped; it will be rebuilt", rejection);
     }
 
     @Override
@@ -372,7 +372,7 @@ public final class CqlSink implements EventSink
             }
             catch (final RuntimeException ex)
             {
-                LOG.debug("another bridge must wait: {}", ex.toString());
+                LOG.debug("writer lease not released; it will expire: {}", ex.toString());
             }
             try
             {

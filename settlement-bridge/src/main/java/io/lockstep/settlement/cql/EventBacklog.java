@@ -142,7 +142,7 @@ final class EventBacklog
         }
         if (null != failure)
         {
-            throw new IllegalStateException("the writer of the tables has ended", failure);
+            throw new IllegalStateException("the backlog writer has terminated", failure);
         }
     }
 }

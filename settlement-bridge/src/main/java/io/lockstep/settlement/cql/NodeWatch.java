@@ -86,7 +86,7 @@ final class NodeWatch
         }
         if (!now.equals(atOpen))
         {
-            throw new IllegalStateException("a node of the store went away or came back; " +
+            throw new IllegalStateException("a node of the CQL store went down, came up or restarted; " +
                 now.size() + " are up, " + atOpen.size() + " were");
         }
         unchangedUntilNs = probeNs;

@@ -62,7 +62,7 @@ final class SessionRows implements StoredRows
             catch (final QueryValidationException ex)
             {
                 throw CqlSessions.isPermanent(ex) ?
-                    new SinkHaltedException("the store refuses a query: " + ex.getMessage()) : ex;
+                    new SinkHaltedException("the CQL store rejected a query: " + ex.getMessage()) : ex;
             }
         }
     }

@@ -100,8 +100,7 @@ final class StatementRunner
         {
             return;
         }
-        LOG.warn("{} statements will be repeated until the store takes them: {}", failed.size(),
-            lastFailure.get().toString());
+        LOG.warn("{} statements failed; retrying: {}", failed.size(), lastFailure.get().toString());
         status.writerRetries(true);
         try
         {
@@ -127,7 +126,7 @@ final class StatementRunner
         uncompleted = 0;
         if (null != fatal.get())
         {
-            throw new SinkHaltedException("the store refuses a statement: " + fatal.get());
+            throw new SinkHaltedException("the CQL store rejected a statement: " + fatal.get());
         }
         return failed.isEmpty();
     }

@@ -138,7 +138,7 @@ final class WriterFence
             final Writer current = rows.read(id);
             if (current.epoch() < epoch)
             {
-                throw new IllegalStateException("the store has forgotten who writes, so it has lost more");
+                throw new IllegalStateException("writer epoch went backwards: the CQL store lost acknowledged writes");
             }
             if (!owner.equals(current.owner()) || !claim(current))
             {
@@ -150,14 +150,14 @@ final class WriterFence
                 // Release here rather than on close: if the store does not respond, the next renewal retries.
                 rows.free(id, epoch);
                 isHeld = false;
-                throw new IllegalStateException("the bridge whose own these rows are is back");
+                throw new IllegalStateException("shard handed back to its preferred bridge (cql.ranges.own)");
             }
         }
         catch (final QueryValidationException ex)
         {
             if (CqlSessions.isPermanent(ex))
             {
-                throw new IllegalStateException("the keyspace is gone, and will be filled again", ex);
+                throw new IllegalStateException("the keyspace was dropped; it will be rebuilt", ex);
             }
             // A transient authorization failure is an outage: the next renewal retries.
             renewedNs = nanoClock.getAsLong();

@@ -83,7 +83,7 @@ public final class EventHistory implements AutoCloseable
     private void poll(final EventSource.Tail tail, final long end) throws TimeoutException
     {
         long heardNs = System.nanoTime();
-        long toldNs = heardNs;
+        long reportedNs = heardNs;
         while (isWanted && position < end)
         {
             final long before = position;
@@ -96,11 +96,11 @@ public final class EventHistory implements AutoCloseable
             if (nowNs - heardNs > SILENCE_NS)
             {
                 throw new TimeoutException(
-                    "no node has more than event " + lastSeq + ", at " + position + " of " + end);
+                    "replay timed out after event " + lastSeq + ", at position " + position + " of " + end);
             }
-            if (nowNs - toldNs > PROGRESS_NS)
+            if (nowNs - reportedNs > PROGRESS_NS)
             {
-                toldNs = nowNs;
+                reportedNs = nowNs;
                 System.err.println("event " + lastSeq + ", " + 100 * position / end + " %");
             }
         }

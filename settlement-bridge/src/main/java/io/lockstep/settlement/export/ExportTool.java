@@ -28,7 +28,7 @@ public final class ExportTool
                    [MIC [LEI [CODE=DTI,...]]]
                  write a file for each day from FROM to TO, such as 2026-12-31; days are in UTC
                ExportTool check CONFIG.properties FILE.proof
-                 make the same file again from the recorded events, and compare""";
+                 regenerate the file from the recorded events, and compare""";
 
     private ExportTool()
     {
@@ -48,7 +48,7 @@ public final class ExportTool
         }
         catch (final NoSuchFileException ex)
         {
-            System.err.println("there is no " + ex.getFile());
+            System.err.println("no such file: " + ex.getFile());
         }
         catch (final Exception ex)
         {
@@ -67,12 +67,12 @@ public final class ExportTool
             final LocalDate to = day("TO", args[4]);
             if (to.isBefore(from))
             {
-                throw new ConfigurationException("TO: must not be before " + from + ", which " + to + " is");
+                throw new ConfigurationException("TO: must not be before " + from + ", but is " + to);
             }
             final LocalDate today = LocalDate.now(ZoneOffset.UTC);
             if (from.isAfter(today))
             {
-                throw new ConfigurationException("FROM: must not be after today, " + today + ", which " + from + " is");
+                throw new ConfigurationException("FROM: must not be after today, " + today + ", but is " + from);
             }
             final ExportOptions options = ExportOptions.of(args.length > 5 ? mic(args[5]) : "XXXX",
                 args.length > 6 ? args[6] : "", args.length > 7 ? args[7] : "", ExportOptions.FORMAT);
@@ -181,8 +181,8 @@ public final class ExportTool
     static boolean compare(final Path file, final Path made) throws IOException
     {
         final long difference = Files.exists(made) ? Files.mismatch(file, made) : 0;
-        System.out.println(difference < 0 ? "ok    " + file + " is what the recorded events give" :
-            "FAIL  " + file + " differs from what the recorded events give, from byte " + difference + " on");
+        System.out.println(difference < 0 ? "ok    " + file + " matches the recorded events" :
+            "FAIL  " + file + " differs from the recorded events at byte " + difference);
         return difference < 0;
     }
 

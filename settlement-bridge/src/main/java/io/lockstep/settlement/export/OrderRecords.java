@@ -168,7 +168,8 @@ final class OrderRecords implements DayRecords
             case SELF_TRADE, INSTRUMENT_STATUS, ACCOUNT_STATUS, PRICE_BAND -> OrderEvent.CANCELLED_BY_VENUE;
             case INSUFFICIENT_BALANCE, WOULD_TAKE_LIQUIDITY, NOTIONAL -> OrderEvent.REJECTED;
             case NONE, NON_REPRESENTABLE, SBE_UNKNOWN, NULL_VAL ->
-                throw new IllegalStateException("an order ended for " + reason + ", which this version does not know");
+                throw new IllegalStateException("an order closed with reason " + reason +
+                    ", which this version does not know");
         };
     }
 

@@ -141,7 +141,7 @@ public final class EventJournal implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            LOG.warn("journal thrown away at start: {}", ex.getMessage());
+            LOG.warn("journal discarded at start-up: {}", ex.getMessage());
             journal.discard();
         }
         journal.deleteOtherGenerations();
@@ -378,7 +378,7 @@ public final class EventJournal implements AutoCloseable
             final long from = Math.max(first, end - CHECKED_ON_OPEN);
             if (!reader.seek(from))
             {
-                throw new JournalDamagedException("event " + from + " is not where it should be");
+                throw new JournalDamagedException("event " + from + " is not at its expected index");
             }
             SettlementEvent newest = null;
             for (SettlementEvent event = reader.next(); null != event; event = reader.next())
@@ -387,7 +387,7 @@ public final class EventJournal implements AutoCloseable
             }
             if (null == newest || newest.eventSeq() < end)
             {
-                throw new JournalDamagedException("no way from event " + from + " to " + end);
+                throw new JournalDamagedException("cannot read from event " + from + " to " + end);
             }
             last = SinkPosition.after(newest);
             firstEventSeq = first;
@@ -487,7 +487,7 @@ public final class EventJournal implements AutoCloseable
             }
             if (event.eventSeq() != eventSeq)
             {
-                throw new JournalDamagedException("event " + event.eventSeq() + " where " + eventSeq + " should be");
+                throw new JournalDamagedException("expected event " + eventSeq + ", found " + event.eventSeq());
             }
             hasPrevious = false;
             return tailer.moveToIndex(index);

@@ -182,9 +182,9 @@ final class AckedSends
                 metadata + " acknowledged where offset " + expectedOffset + " was expected: another writer");
         }
         // The newest record now hides the gap, so reopening the sink would not detect it.
-        return new SinkHaltedException(metadata.topic() + " has lost acknowledged records, or was deleted and made " +
-            "anew: partition " + metadata.partition() + " went back from offset " + expectedOffset + " to " +
-            metadata.offset() + "; fill it again: settlement rebuild-topic " + metadata.topic());
+        return new SinkHaltedException(metadata.topic() + " has lost acknowledged records, or was recreated: " +
+            "partition " + metadata.partition() + " went back from offset " + expectedOffset + " to " +
+            metadata.offset() + "; rebuild it: settlement rebuild-topic " + metadata.topic());
     }
 
     /** Blocks until every sent record is acknowledged. */

@@ -158,7 +158,7 @@ public final class BrokerProbes implements AutoCloseable
         catch (final ExecutionException ex)
         {
             require(!(ex.getCause() instanceof TopicAuthorizationException),
-                "the user needs every right on the topics that begin with " + PREFIX);
+                "the user needs all permissions on the topics that begin with " + PREFIX);
             throw ex;
         }
         return "topics " + prefix + "*";
@@ -219,7 +219,7 @@ public final class BrokerProbes implements AutoCloseable
             mostAheadMs.merge(leader, brokerMs - beforeMs, Math::min);
         }
         final long skewMs = Collections.max(leastAheadMs.values()) - Collections.min(mostAheadMs.values());
-        require(skewMs <= BrokerClock.SKEW_MS, "they differ by " + skewMs + " ms, and may by " + BrokerClock.SKEW_MS +
+        require(skewMs <= BrokerClock.SKEW_MS, "they differ by " + skewMs + " ms, the limit is " + BrokerClock.SKEW_MS +
             "; ms ahead of this machine, by broker: " + leastAheadMs);
         return "ms ahead of this machine, by broker: " + leastAheadMs;
     }

@@ -150,7 +150,7 @@ public final class KafkaSink implements EventSink
         {
             new TopicProvisioner(admin, configuration).delete(names);
         }
-        LOG.warn("topics deleted, to be filled again: {}", names);
+        LOG.warn("topics deleted for a rebuild: {}", names);
     }
 
     @Override
@@ -333,7 +333,7 @@ public final class KafkaSink implements EventSink
             if (end < sends.expected(OUTPUTS))
             {
                 throw new KafkaException(OUTPUTS + " ends at offset " + end + " although " + sends.expected(OUTPUTS) +
-                    " records were acknowledged: it was emptied");
+                    " records were acknowledged: it was truncated");
             }
         }
     }
@@ -422,7 +422,7 @@ public final class KafkaSink implements EventSink
             }
             catch (final Exception ex)
             {
-                LOG.info("the lease is not released, so it runs out: {}", ex.toString());
+                LOG.info("writer lease not released; it will expire: {}", ex.toString());
             }
             CloseHelper.quietClose(() -> sends.close(Duration.ZERO));
         }

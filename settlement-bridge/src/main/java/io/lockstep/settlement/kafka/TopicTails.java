@@ -92,7 +92,7 @@ public final class TopicTails implements AutoCloseable
             if (end > 0)
             {
                 throw new SinkHaltedException(
-                    "all " + end + " records of " + partition + " are gone, and the position with them");
+                    "all " + end + " records of " + partition + " were deleted, so the sink's position is lost");
             }
             return SinkPosition.EMPTY;
         }
@@ -101,8 +101,8 @@ public final class TopicTails implements AutoCloseable
         final EventView event = new EventView().wrap(new UnsafeBuffer(last.value()), 0);
         if (event.header().eventSeq() != eventSeq)
         {
-            throw new SinkHaltedException("record " + last.offset() + " of " + partition + " says event " + eventSeq +
-                " and holds " + event.header().eventSeq());
+            throw new SinkHaltedException("record " + last.offset() + " of " + partition + " has header eventSeq " +
+                eventSeq + " but contains event " + event.header().eventSeq());
         }
         return new SinkPosition(RecordHeaders.get(last, RecordHeaders.CHAIN_ID),
             new Checkpoint(eventSeq, RecordHeaders.get(last, RecordHeaders.POSITION), chainHash));

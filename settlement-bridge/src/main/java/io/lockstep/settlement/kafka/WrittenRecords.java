@@ -60,8 +60,8 @@ final class WrittenRecords
         if (outputsEnd < newest.eventSeq())
         {
             throw new SinkHaltedException(OUTPUTS.topic() + " ends with event " + newest.eventSeq() +
-                ", but only " + outputsEnd + " records were ever written to it: it lacks the first events; fill it " +
-                "again: settlement rebuild-topic " + OUTPUTS.topic());
+                ", but only " + outputsEnd + " records were ever written to it: it lacks the first events; " +
+                "rebuild it: settlement rebuild-topic " + OUTPUTS.topic());
         }
         chainId = newest.chainId();
         referenceData.clear();
@@ -80,8 +80,8 @@ final class WrittenRecords
             tails.positionAfter(OUTPUTS, outputsEnd, newest, complete);
         if (start.eventSeq() < newest.eventSeq())
         {
-            LOG.warn("a topic lacks records that belong to engine.outputs; what is missing after event {} is written " +
-                "again", start.eventSeq());
+            LOG.warn("a topic is behind engine.outputs; rewriting its missing records after event {}",
+                start.eventSeq());
         }
     }
 

@@ -43,10 +43,10 @@ record BalanceProof(long accountId, List<AssetProof> assets, Liabilities liabili
         {
             final Liabilities.AssetTotal total = liabilities.assets().stream()
                 .filter((each) -> each.assetId() == asset.assetId).findFirst().orElseThrow(() ->
-                new IllegalArgumentException("asset " + asset.assetId + " is not among those that the exchange owes"));
+                new IllegalArgumentException("asset " + asset.assetId + " is not in the published liabilities"));
             if (!seen.add(asset.assetId))
             {
-                throw new IllegalArgumentException("asset " + total.code() + " is there twice");
+                throw new IllegalArgumentException("asset " + total.code() + " appears twice");
             }
             if (asset.parts.isEmpty())
             {
@@ -72,7 +72,7 @@ record BalanceProof(long accountId, List<AssetProof> assets, Liabilities liabili
                 part.amount, Digest.part(part.salt, accountId, asset.assetId, index, part.amount)), part.path);
             if (root.sum() != total.total() || !Arrays.equals(root.hash(), total.treeHash()))
             {
-                throw new IllegalArgumentException(name + " is not in what the exchange says that it owes");
+                throw new IllegalArgumentException(name + " is not included in the published liabilities");
             }
             return part.amount;
         }

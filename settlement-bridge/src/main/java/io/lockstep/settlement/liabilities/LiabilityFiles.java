@@ -91,17 +91,17 @@ final class LiabilityFiles
                     Files.move(directory.resolve(name), earlier.resolve(name), StandardCopyOption.REPLACE_EXISTING);
                 }
             }
-            System.out.println("the earlier proof is in " + earlier + " now");
+            System.out.println("moved the earlier proof to " + earlier);
         }
     }
 
     /** Reads the statement and checks its root, which files of earlier releases lack. */
     private static Liabilities readPublic(final Path file) throws IOException
     {
-        final String refusal = "is no " + PUBLIC;
-        final ObjectNode published = read(file, Files.readAllBytes(file), ObjectNode.class, refusal);
+        final String problem = "is not a valid " + PUBLIC;
+        final ObjectNode published = read(file, Files.readAllBytes(file), ObjectNode.class, problem);
         final JsonNode root = published.remove(ROOT);
-        final Liabilities liabilities = read(file, JSON.writeValueAsBytes(published), Liabilities.class, refusal);
+        final Liabilities liabilities = read(file, JSON.writeValueAsBytes(published), Liabilities.class, problem);
         if (null != root && !liabilities.root().equals(root.asText()))
         {
             throw new IllegalArgumentException(
@@ -110,7 +110,7 @@ final class LiabilityFiles
         return liabilities;
     }
 
-    private static <T> T read(final Path file, final byte[] json, final Class<T> type, final String refusal)
+    private static <T> T read(final Path file, final byte[] json, final Class<T> type, final String problem)
         throws IOException
     {
         try
@@ -120,11 +120,11 @@ final class LiabilityFiles
             {
                 return read;
             }
-            throw new IllegalArgumentException(file + " " + refusal + ": it is empty");
+            throw new IllegalArgumentException(file + " " + problem + ": it is empty");
         }
         catch (final JsonProcessingException ex)
         {
-            throw new IllegalArgumentException(file + " " + refusal + ": " + ex.getOriginalMessage());
+            throw new IllegalArgumentException(file + " " + problem + ": " + ex.getOriginalMessage());
         }
     }
 
@@ -167,6 +167,6 @@ final class LiabilityFiles
 
     static BalanceProof readProof(final Path file) throws IOException
     {
-        return read(file, Files.readAllBytes(file), BalanceProof.class, "is no balance proof");
+        return read(file, Files.readAllBytes(file), BalanceProof.class, "is not a balance proof");
     }
 }

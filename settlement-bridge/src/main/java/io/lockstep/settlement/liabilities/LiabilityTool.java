@@ -21,11 +21,11 @@ public final class LiabilityTool
     private static final int EXIT_USAGE = 2;
     private static final String USAGE = """
         Usage: LiabilityTool prove CONFIG.properties DIR [--at-event N]
-                 sum up all balances after event N, or now, and write the proof into DIR
+                 write the proof of liabilities after event N (default: the latest) into DIR
                LiabilityTool balance DIR ACCOUNT FILE
-                 write the file with which the owner of an account can check that it is in the sum
+                 write the account's inclusion proof to FILE
                LiabilityTool verify FILE [--root ROOT]
-                 check such a file, and that it belongs to the root that the exchange has published""";
+                 verify an inclusion proof, and that it leads to the published ROOT""";
 
     private LiabilityTool()
     {
@@ -45,7 +45,7 @@ public final class LiabilityTool
         }
         catch (final NoSuchFileException ex)
         {
-            System.err.println("there is no " + ex.getFile());
+            System.err.println("no such file: " + ex.getFile());
         }
         catch (final Exception ex)
         {

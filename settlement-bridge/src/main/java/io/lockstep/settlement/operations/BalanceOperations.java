@@ -116,7 +116,7 @@ public final class BalanceOperations implements AutoCloseable
     {
         if (isStopped.getAsBoolean())
         {
-            throw new IllegalStateException("the bridge stops: " + reason);
+            throw new IllegalStateException("the bridge is stopping: " + reason);
         }
         desk.poll();
     }

@@ -29,7 +29,7 @@ import java.util.function.BooleanSupplier;
 final class CashDesk implements ExchangeListener, AutoCloseable
 {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final BooleanSupplier isStopped;
@@ -83,11 +83,11 @@ final class CashDesk implements ExchangeListener, AutoCloseable
             }
             if (isStopped.getAsBoolean())
             {
-                failure = "the bridge stops";
+                failure = "the bridge is stopping";
             }
-            else if (System.nanoTime() - progressNs > PATIENCE_NS)
+            else if (System.nanoTime() - progressNs > REPLY_TIMEOUT_NS)
             {
-                failure = "the cluster has not answered for " + TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NS) + " s";
+                failure = "the cluster has not answered for " + TimeUnit.NANOSECONDS.toSeconds(REPLY_TIMEOUT_NS) + " s";
             }
             if (null != failure)
             {

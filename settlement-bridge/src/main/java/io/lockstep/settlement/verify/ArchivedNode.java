@@ -57,7 +57,7 @@ public final class ArchivedNode implements RecordedNode
         catch (final io.aeron.exceptions.TimeoutException ex)
         {
             // Aeron's message describes its publication, which does not help an operator.
-            throw new TimeoutException("nothing from " + endpoint + " for " +
+            throw new TimeoutException("no response from " + endpoint + " for " +
                 TimeUnit.NANOSECONDS.toSeconds(ANSWER_TIMEOUT_NS) + " s");
         }
     }

@@ -83,7 +83,7 @@ final class BalanceTopicCheck
         final ExpectedLegs.Place place = legs.find(id);
         if (null == place)
         {
-            record.fail("value", "is of no balance leg");
+            record.fail("value", "matches no balance leg");
             return;
         }
         final BitSet seen = partition(place.partition()).seen;
@@ -118,7 +118,7 @@ final class BalanceTopicCheck
             RecordHeaders.CHAIN_ID, Long.toUnsignedString(stream.chainId())));
         if (record.json().isMissingNode())
         {
-            record.fail("value", "is no JSON object");
+            record.fail("value", "is not a JSON object");
             return;
         }
 

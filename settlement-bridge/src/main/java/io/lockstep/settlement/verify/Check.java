@@ -108,7 +108,7 @@ public final class Check
     void failRepeated(final Supplier<String> subject)
     {
         tally(REPEATS, 1);
-        fail(samples.size() < SAMPLES ? subject.get() + " is there twice" : "");
+        fail(samples.size() < SAMPLES ? subject.get() + " is duplicated" : "");
     }
 
     /** Returns the table columns, or record fields, that were wrong at least once. */

@@ -59,7 +59,7 @@ final class EventTopicCheck
 
         if (eventSeq < 1)
         {
-            record.fail("value", "is of no event");
+            record.fail("value", "matches no event");
         }
         else if (stream.isInRange(eventSeq))
         {
@@ -81,7 +81,7 @@ final class EventTopicCheck
             }
             else
             {
-                record.fail("value", "has other bytes than event " + eventSeq + " of the stream");
+                record.fail("value", "differs from event " + eventSeq + " of the stream");
             }
         }
     }
@@ -107,7 +107,7 @@ final class EventTopicCheck
         final String key = isCompacted ? ExpectedReference.recordKey(view) : Long.toString(eventSeq);
         if (null == key)
         {
-            record.fail("value", "has event " + eventSeq + ", which is no reference data");
+            record.fail("value", "has event " + eventSeq + ", which is not reference data");
         }
         record.expectKey(key);
         record.expectPartition(0);

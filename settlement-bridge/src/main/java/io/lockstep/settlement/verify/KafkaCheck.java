@@ -84,7 +84,7 @@ public final class KafkaCheck
         record.expectHeaders(Map.of());
         if (!LEASE.matcher(String.valueOf(TopicRecord.text(stored.value()))).matches())
         {
-            record.fail("value", "is no lease");
+            record.fail("value", "is not a lease record");
         }
     }
 

@@ -63,8 +63,8 @@ final class Ledger
             conservation.require(total.held.add(total.transit).equals(total.external) &&
                 (!isLastOfCommand || 0 == total.transit.signum()),
                 () -> "after event " + eventSeq + " asset " + key.assetId + " adds up to " + total.held +
-                (0 == total.transit.signum() ? "" : " and " + total.transit + " under way") +
-                ", what came in less what went out is " + total.external);
+                (0 == total.transit.signum() ? "" : " and " + total.transit + " in transit") +
+                ", but net deposits are " + total.external);
             final long held = balances.get(key)[1];
             final long sum = reserved.getOrDefault(key, new long[1])[0];
             reservations.require(held == sum, () -> "after event " + eventSeq + " account " + key.accountId +

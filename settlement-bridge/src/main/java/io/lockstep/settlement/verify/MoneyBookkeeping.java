@@ -42,8 +42,8 @@ final class MoneyBookkeeping
         if (null != transfer && (BalanceChangedDecoder.TEMPLATE_ID != event.templateId() ||
             BalanceReason.TRANSFER_IN != event.balance().reason()))
         {
-            movements.fail("what account " + transfer.accountId + " sent in event " + transfer.eventSeq +
-                " did not arrive in the next");
+            movements.fail("the transfer from account " + transfer.accountId + " in event " + transfer.eventSeq +
+                " is not credited by the next event");
             transfer = null;
         }
     }
@@ -70,7 +70,8 @@ final class MoneyBookkeeping
         movements.require(isSound && isTransfer == (BalanceChangedDecoder.counterpartyAccountIdNullValue() !=
             counterparty) && counterparty != change.accountId() &&
             (BalanceReason.ADJUSTMENT == reason || change.note().isEmpty()),
-            () -> "event " + eventSeq + " is no " + reason + ": " + available + " available, " + held + " held");
+            () -> "event " + eventSeq + " is not a valid " + reason + ": " + available + " available, " + held +
+            " held");
         total(eventSeq, change, available, held);
         ledger.leg(0, change.accountId(), change.assetId(), available, held, change.balance(), word(reason),
             change.transferId(), counterparty, change.note());

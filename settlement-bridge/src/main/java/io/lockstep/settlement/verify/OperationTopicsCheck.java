@@ -88,7 +88,7 @@ final class OperationTopicsCheck
         results.looked();
         if (json.isMissingNode())
         {
-            answer.fail("value", "is no JSON object");
+            answer.fail("value", "is not a JSON object");
             return;
         }
         // Answers of earlier releases have no header.
@@ -205,7 +205,7 @@ final class OperationTopicsCheck
         source.areAnswersRetained |= truncatedAtMs.values().stream().allMatch((timeMs) -> answeredAtMs > timeMs);
         if (UNREADABLE != answered && answered != hash(record.json()))
         {
-            record.fail("value", "asks for another operation than its answer repeats");
+            record.fail("value", "differs from the operation that its answer echoes");
         }
     }
 

@@ -104,7 +104,7 @@ final class OrderBookkeeping
         triggers.require(
             null != state && OrderStatus.PENDING_TRIGGER == state.status && order.trailingDelta() > 0 &&
             (0 == state.trailingDelta || state.trailingDelta == order.trailingDelta()),
-            () -> "order " + order.orderId() + " follows the price, but does not wait for one");
+            () -> "order " + order.orderId() + " trails the price, but is not an untriggered stop");
         if (null != state)
         {
             state.trailingDelta = order.trailingDelta();
@@ -272,7 +272,7 @@ final class OrderBookkeeping
         if (state.hasPrice() && null != instrument)
         {
             final BigInteger expected = reserved(instrument, state, quantity);
-            holds.require(isEqual(expected, amount), () -> "order " + orderId + " lets go of " + amount + " for " +
+            holds.require(isEqual(expected, amount), () -> "order " + orderId + " releases " + amount + " for " +
                 quantity + " instead of " + expected);
         }
     }
@@ -282,7 +282,8 @@ final class OrderBookkeeping
         final OrderState state = orders.get(order.orderId());
         fills.require(null != state && state.isWorking() && state.accountId == order.accountId() &&
             state.instrumentId == order.instrumentId(),
-            () -> "order " + order.orderId() + " was renamed, but is no open order of account " + order.accountId());
+            () -> "order " + order.orderId() + " was renamed, but is not an open order of account " +
+            order.accountId());
     }
 
     void moved(final EventView event, final OrderMovedDecoder order)
@@ -354,7 +355,7 @@ final class OrderBookkeeping
             () -> "order " + orderId + " closed with " + order.cumQuantity() + " filled, fills add up to " +
             state.cumQuantity);
         fills.require(null == state.reason,
-            () -> "order " + orderId + " closed although it had ended, " + state.reason);
+            () -> "order " + orderId + " was closed twice, first for " + state.reason);
         release(state, order.releasedAmount());
         requireAllReleased(orderId, state);
         if (0 != order.releasedAmount())
@@ -370,7 +371,8 @@ final class OrderBookkeeping
 
     private void requireAllReleased(final long orderId, final OrderState state)
     {
-        fills.require(0 == state.reserved, () -> "order " + orderId + " ended and still reserves " + state.reserved);
+        fills.require(0 == state.reserved, () -> "order " + orderId + " is closed but still reserves " +
+            state.reserved);
     }
 
     void filled(final EventView event, final TradeDecoder trade, final long paid)

@@ -105,7 +105,8 @@ final class ReferenceBook
         final AccountState state = accounts.get(accountId);
         changes.require(null != state &&
             (state.feeGroupId != change.feeGroupId() || state.status != change.accountStatus()),
-            () -> "account " + accountId + (null == state ? " was never created" : " changed to what it was"));
+            () -> "account " + accountId +
+            (null == state ? " was never created" : " has a change event that changes nothing"));
         if (null != state)
         {
             state.feeGroupId = change.feeGroupId();

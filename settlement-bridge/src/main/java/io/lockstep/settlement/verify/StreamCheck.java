@@ -45,7 +45,7 @@ public final class StreamCheck
         view.wrap(buffer, offset);
         final long eventSeq = view.header().eventSeq();
         final long expectedSeq = size() + 1;
-        sequence.require(eventSeq == expectedSeq, () -> "event " + eventSeq + " where " + expectedSeq + " should be");
+        sequence.require(eventSeq == expectedSeq, () -> "expected event " + expectedSeq + ", found " + eventSeq);
         position = EventStream.positionAfter(position, length);
         if (0 != endPosition)
         {
@@ -62,7 +62,7 @@ public final class StreamCheck
         final long expectedHash = EventChain.next(hash, buffer, offset, length);
         hash = buffer.getLong(offset + length - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN);
         final long actualHash = hash;
-        chain.require(actualHash == expectedHash, () -> "event " + eventSeq + " does not follow from the one before");
+        chain.require(actualHash == expectedHash, () -> "event " + eventSeq + " breaks the hash chain");
         hashes.addLong(actualHash);
         positions.addLong(position);
     }

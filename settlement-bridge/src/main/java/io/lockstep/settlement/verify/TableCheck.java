@@ -140,7 +140,7 @@ final class TableCheck
     private void failSurplus(final Check target, final List<Object[]> rows, final Object[] cells)
     {
         target.tally("surplus", 1);
-        target.fail(rows.size() < MAX_PAIRED ? name(cells) + " is of no event" : "");
+        target.fail(rows.size() < MAX_PAIRED ? name(cells) + " matches no event" : "");
         remember(rows, cells);
     }
 

@@ -67,7 +67,7 @@ final class TradeChecks
         {
             auctionLeft -= trade.quantity();
             auctions.require(auctionInstrumentId == trade.instrumentId() && auctionPrice == trade.price() &&
-                auctionLeft >= 0, () -> "trade " + tradeId + " at " + trade.price() + " is of no auction");
+                auctionLeft >= 0, () -> "trade " + tradeId + " at " + trade.price() + " matches no auction");
         }
         else
         {

@@ -31,7 +31,7 @@ public final class Verify
     private final long startedMs = System.currentTimeMillis();
     private final Map<String, Long> stageMs = new LinkedHashMap<>();
     private long stageStartedMs = startedMs;
-    private long toldNs = System.nanoTime();
+    private long printedNs = System.nanoTime();
     private long firstSeq;
     private Boolean hasLaterEvents;
 
@@ -44,15 +44,15 @@ public final class Verify
             .map((archive) -> new ArchivedNode(
                 archive.strip(), configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir)).toList(),
             commandLine.leftOut(), NODE_SILENCE_NS, VerifyHeap.rangeBytes(Runtime.getRuntime().maxMemory()),
-            commandLine.lastSeq(), this::tell);
+            commandLine.lastSeq(), this::printProgress);
     }
 
     /** Prints progress at most every ten seconds. */
-    private void tell(final String progress)
+    private void printProgress(final String progress)
     {
-        if (System.nanoTime() - toldNs > PROGRESS_NS)
+        if (System.nanoTime() - printedNs > PROGRESS_NS)
         {
-            toldNs = System.nanoTime();
+            printedNs = System.nanoTime();
             System.err.println("verify: " + progress);
         }
     }
@@ -150,7 +150,7 @@ public final class Verify
         }
         else if (stores.newestSeq() > 0)
         {
-            final Check phantoms = new Check("no event from nowhere");
+            final Check phantoms = new Check("stored events are recorded");
             final long recorded = recordedEvent(stores.newestSeq());
             phantoms.require(stores.newestSeq() <= recorded,
                 () -> "a store holds event " + stores.newestSeq() + ", the cluster has recorded " + recorded);

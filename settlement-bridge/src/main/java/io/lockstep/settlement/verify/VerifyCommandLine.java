@@ -44,10 +44,10 @@ record VerifyCommandLine(
             """
             Compares the recorded events of all nodes, Kafka and the CQL store; exits 1 on a difference, and when a node
             cannot be read or has not recorded as much as the others. Exits 2 when a store or all nodes cannot be read.
-              --without-node ID[,ID...]   leave these nodes out, and say so
-              --from-event N              ask the stores for events from this one on only
-              --to-event N                read no further than this event
-              --metrics-file FILE         write the result as metrics, in the text format of Prometheus""",
+              --without-node ID[,ID...]   exclude these nodes; the report names them
+              --from-event N              compare the stores only from event N on
+              --to-event N                stop after event N
+              --metrics-file FILE         write the result in the Prometheus text format""",
             List.of(args).subList(next, args.length).toArray(String[]::new));
         try
         {

@@ -23,15 +23,15 @@ final class VerifyResult
     static final MetricList LIST = new MetricList();
 
     private static final Metric OK = LIST.gauge(
-        "lockstep_verify_ok", "Whether recorded events, Kafka and the database agreed when last compared.");
+        "lockstep_verify_ok", "1 if the recorded events, Kafka and the CQL store agreed in the last run.");
     private static final Metric FAILED_CHECKS =
-        LIST.gauge("lockstep_verify_failed_checks", "Checks that did not hold.");
+        LIST.gauge("lockstep_verify_failed_checks", "Checks that failed in the last run.");
     private static final Metric FIRST_EVENT =
         LIST.gauge("lockstep_verify_first_event", "First event that was compared.");
     private static final Metric LAST_EVENT = LIST.gauge("lockstep_verify_last_event", "Last event that was compared.");
     private static final Metric TIME =
-        LIST.gauge("lockstep_verify_time_seconds", "When it ended, in seconds since the epoch.");
-    private static final Metric DURATION = LIST.gauge("lockstep_verify_duration_seconds", "How long it took.");
+        LIST.gauge("lockstep_verify_time_seconds", "End of the last run, in seconds since the epoch.");
+    private static final Metric DURATION = LIST.gauge("lockstep_verify_duration_seconds", "Duration of the last run.");
 
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private final Map<String, String> unreadable = new LinkedHashMap<>();

@@ -276,7 +276,7 @@ class CqlSinkTest
             sink.wipe("");
             final IllegalStateException gone =
                 assertThrows(IllegalStateException.class, () -> write(sink, 1_000, 2_000));
-            assertEquals("the keyspace is gone, and will be filled again", gone.getMessage());
+            assertEquals("the keyspace was dropped; it will be rebuilt", gone.getMessage());
         }
         try (CqlSink sink = new CqlSink(configuration, status, "test"))
         {

@@ -474,7 +474,7 @@ class KafkaSinkTest
         assertThrows(KafkaException.class, () -> writeFrom(sink, SinkPosition.after(events.get(499)), 700));
         sink.close();
         final String reason = assertThrows(SinkHaltedException.class, sink::open).getMessage();
-        assertTrue(reason.endsWith("fill it again: settlement rebuild-topic " + topic), reason);
+        assertTrue(reason.endsWith("rebuild it: settlement rebuild-topic " + topic), reason);
         sink.close();
         if (KafkaTopics.ENGINE_OUTPUTS.equals(topic))
         {

@@ -174,7 +174,7 @@ class LiabilityProofTest
         final Path file = Files.writeString(directory.resolve("balance.json"), text);
         final String message = assertThrows(
             IllegalArgumentException.class, () -> LiabilityTool.run("verify", file.toString())).getMessage();
-        assertTrue(message.startsWith(file + " is no balance proof: "), message);
+        assertTrue(message.startsWith(file + " is not a balance proof: "), message);
     }
 
     /** What is left out of a file must not pass for a balance that was proved. */

@@ -168,7 +168,7 @@ class ArchivedNodeTest
         {
             final ArchivedNode node =
                 new ArchivedNode(endpoint, "127.0.0.1", keyFile, driver.mediaDriver().aeronDirectoryName());
-            assertEquals("nothing from " + endpoint + " for 10 s",
+            assertEquals("no response from " + endpoint + " for 10 s",
                 assertThrows(TimeoutException.class, node::recordedPosition).getMessage());
         }
     }

@@ -251,7 +251,7 @@ class TopicVerificationTest
         assertNamed(RESULTS, 1, "field code", changing("code"));
 
         changing("amount_raw").accept(topics.messages(RESULTS).get(1));
-        assertOnly(KafkaTopics.BALANCE_OPERATIONS, "offset 1 asks for another operation");
+        assertOnly(KafkaTopics.BALANCE_OPERATIONS, "offset 1 differs from the operation");
     }
 
     @Test
