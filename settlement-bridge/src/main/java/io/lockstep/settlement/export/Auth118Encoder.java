@@ -2,7 +2,7 @@ package io.lockstep.settlement.export;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lockstep.client.OrderTypes;
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
 import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
@@ -17,6 +17,8 @@ import io.lockstep.sbe.event.CommandRejectedDecoder;
 
 import java.time.LocalDate;
 import java.util.Set;
+
+import static io.lockstep.projection.OrderState.NONE;
 
 /**
  * Encodes order records as JSON of the ISO 20022 message auth.118, CryptoAssetOrderBookReport. Its schema uses strings
@@ -36,7 +38,7 @@ final class Auth118Encoder implements OrderRecordEncoder
 
     private final ExportOptions options;
     private final Markets markets;
-    private Markets.Instrument instrument;
+    private Instrument instrument;
 
     Auth118Encoder(final ExportOptions options, final Markets markets)
     {
@@ -57,23 +59,23 @@ final class Auth118Encoder implements OrderRecordEncoder
 
     @Override
     public String encode(
-        final long sequence, final long timeNs, final OrderFacts order, final OrderEvent event, final Fill fill)
+        final long sequence, final long timeNs, final ExportedOrder order, final OrderEvent event, final Fill fill)
     {
-        instrument = markets.instrument(order.instrumentId);
+        instrument = markets.instrument(order.view().instrumentId());
         final ObjectNode record = JsonNodeFactory.instance.objectNode();
-        final ObjectNode id = identification(record, sequence, timeNs, Long.toString(order.orderId), event);
-        id.put("DtOfRct", DayFiles.dayOf(order.acceptedNs).toString());
-        id.putObject("Prty").put("TmStmp", Times.text(Math.max(order.priorityNs, order.requeuedNs)));
+        final ObjectNode id = identification(record, sequence, timeNs, Long.toString(order.view().orderId()), event);
+        id.put("DtOfRct", DayFiles.dayOf(order.view().createTimeNs()).toString());
+        id.putObject("Prty").put("TmStmp", Times.text(order.requeuedNs()));
         validity(id, order);
 
-        final ObjectNode data = parties(record, order.accountId);
-        data.putObject("OrdrClssfctn").put("OrdrTp", order.orderType.name())
-            .put("OrdrTpClssfctn", OrderTypes.isConditional(order.orderType) ? "STOP" : "LMTO");
+        final ObjectNode data = parties(record, order.view().accountId());
+        data.putObject("OrdrClssfctn").put("OrdrTp", order.view().orderType().name())
+            .put("OrdrTpClssfctn", order.view().isConditional() ? "STOP" : "LMTO");
         final ObjectNode prices = data.putObject("OrdrPrics");
-        price(prices, "LmtPric", order.price);
-        price(prices, "StopPric", order.stopPrice);
-        price(prices, "AddtlLmtPric", OrderFacts.NONE);
-        price(prices, "PggdPric", OrderFacts.NONE);
+        price(prices, "LmtPric", order.view().price());
+        price(prices, "StopPric", order.view().stopPrice());
+        price(prices, "AddtlLmtPric", NONE);
+        price(prices, "PggdPric", NONE);
         instructions(data.putObject("InstrData"), order);
         if (null != fill)
         {
@@ -109,18 +111,19 @@ final class Auth118Encoder implements OrderRecordEncoder
         final ObjectNode id = record.putObject("OrdrIdData").put("OrdrBookId", instrument.symbol())
             .put("SeqNb", Long.toString(sequence)).put("TmStmp", Times.text(timeNs)).put("TradVn", options.mic())
             .put("OrdrId", orderId);
-        token(id.putObject("CrptAsst").putObject("DgtlTknIdr"), instrument.base());
+        token(id.putObject("CrptAsst").putObject("DgtlTknIdr"), instrument.base().code());
         id.putObject("EvtTp").put("Cd", event.auth118);
         return id;
     }
 
-    private static void validity(final ObjectNode id, final OrderFacts order)
+    private static void validity(final ObjectNode id, final ExportedOrder order)
     {
-        final boolean isImmediate = TimeInForce.IOC == order.timeInForce || TimeInForce.FOK == order.timeInForce;
+        final TimeInForce timeInForce = order.view().timeInForce();
+        final boolean isImmediate = TimeInForce.IOC == timeInForce || TimeInForce.FOK == timeInForce;
         id.putObject("VldtyPrd").put("VldtyPrdCd",
-            TimeInForce.GTD == order.timeInForce ? "GTSV" : OrderRecordJson.validity(order.timeInForce));
-        id.put("VldtyDtTm", OrderFacts.NONE != order.expireTimeNs ? Times.text(order.expireTimeNs) :
-            isImmediate && !order.isWaiting ? endOfDay(order.priorityNs) : NEVER);
+            TimeInForce.GTD == timeInForce ? "GTSV" : OrderRecordJson.validity(timeInForce));
+        id.put("VldtyDtTm", NONE != order.view().expireTimeNs() ? Times.text(order.view().expireTimeNs()) :
+            isImmediate && order.isActivated() ? endOfDay(order.priorityNs()) : NEVER);
     }
 
     private static String endOfDay(final long timeNs)
@@ -136,41 +139,43 @@ final class Auth118Encoder implements OrderRecordEncoder
         return data.put("TradgCpcty", "DEAL");
     }
 
-    private void instructions(final ObjectNode data, final OrderFacts order)
+    private void instructions(final ObjectNode data, final ExportedOrder order)
     {
-        data.put("BuySellInd", Side.BUY == order.side ? "BUYI" : "SELL")
-            .put("OrdrVldtySts", order.isOver || order.isWaiting ? "INAC" : "ACTI");
-        if (OrderFacts.NONE == order.quantity)
+        data.put("BuySellInd", Side.BUY == order.view().side() ? "BUYI" : "SELL")
+            .put("OrdrVldtySts", order.isActive() ? "ACTI" : "INAC");
+        if (NONE == order.view().quantity())
         {
-            amount(data.putObject("InitlQty"), instrument.quote(), instrument.quoteAmount(order.quoteQuantity));
-            amount(data.putObject("RmngQty"), instrument.quote(),
-                instrument.quoteAmount(order.quoteQuantity - order.cumQuoteAmount));
+            amount(data.putObject("InitlQty"), instrument.quote().code(),
+                Markets.quoteAmount(instrument, order.view().quoteQuantity()));
+            amount(data.putObject("RmngQty"), instrument.quote().code(),
+                Markets.quoteAmount(instrument, order.view().quoteQuantity() - order.view().cumQuoteAmount()));
         }
         else
         {
-            quantity(data, "InitlQty", order.quantity);
-            quantity(data, "RmngQty", order.leavesQuantity);
+            quantity(data, "InitlQty", order.view().quantity());
+            quantity(data, "RmngQty", order.leavesQuantity());
         }
-        quantity(data, "DispdQty", order.displayedQuantity());
-        data.put("PssvOnlyInd", Boolean.toString(OrderType.LIMIT_MAKER == order.orderType))
-            .put("SlfExctnPrvntn", Boolean.toString(SelfTradePrevention.NONE != order.selfTradePrevention));
+        quantity(data, "DispdQty", order.view().displayedQuantity());
+        data.put("PssvOnlyInd", Boolean.toString(OrderType.LIMIT_MAKER == order.view().orderType()))
+            .put("SlfExctnPrvntn", Boolean.toString(SelfTradePrevention.NONE != order.view().selfTradePrevention()));
     }
 
     private void price(final ObjectNode parent, final String name, final long price)
     {
-        if (OrderFacts.NONE == price)
+        if (NONE == price)
         {
             parent.putObject(name).putObject("NoPric").put("Pdg", NOT_APPLICABLE);
         }
         else
         {
-            amount(parent.putObject(name).putObject("DgtlTknPric"), instrument.quote(), instrument.price(price));
+            amount(parent.putObject(name).putObject("DgtlTknPric"), instrument.quote().code(),
+                Markets.price(instrument, price));
         }
     }
 
     private void quantity(final ObjectNode parent, final String name, final long quantity)
     {
-        amount(parent.putObject(name), instrument.base(), instrument.quantity(quantity));
+        amount(parent.putObject(name), instrument.base().code(), Markets.quantity(instrument, quantity));
     }
 
     private void amount(final ObjectNode parent, final String asset, final String units)

@@ -1,66 +1,60 @@
 package io.lockstep.settlement.export;
 
 import io.lockstep.client.event.EventView;
-import io.lockstep.client.event.ReferenceData;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 
 import java.math.BigDecimal;
-import java.util.HashMap;
-import java.util.Map;
 
-/** Resolves asset and instrument ids to names, and formats their amounts as decimals. Single-threaded. */
+/** Formats ids as names and amounts as decimals, using the shared {@link ReferenceData}. Single-threaded. */
 final class Markets
 {
-    private final ReferenceData assets = new ReferenceData();
-    private final Map<Integer, Instrument> instruments = new HashMap<>();
+    private ReferenceData referenceData = ReferenceData.EMPTY;
 
-    /**
-     * An instrument's names and scales. {@code base} and {@code quote} are asset codes; a scale is a number of
-     * decimals.
-     */
-    record Instrument(String symbol, int priceScale, int quantityScale, String quote, int quoteScale, String base)
-    {
-        String quoteAmount(final long minorUnits)
-        {
-            return decimal(minorUnits, quoteScale);
-        }
-
-        String price(final long mantissa)
-        {
-            return decimal(mantissa, priceScale);
-        }
-
-        String quantity(final long mantissa)
-        {
-            return decimal(mantissa, quantityScale);
-        }
-    }
-
+    /** Applies only creations, because names and scales never change. */
     void learn(final EventView event)
     {
-        assets.learn(event);
-        if (InstrumentCreatedDecoder.TEMPLATE_ID == event.templateId())
+        if (AssetCreatedDecoder.TEMPLATE_ID == event.templateId())
         {
-            final InstrumentCreatedDecoder created = event.instrument();
-            instruments.put(created.instrumentId(), new Instrument(created.symbol(), created.priceScale(),
-                created.quantityScale(), asset(created.quoteAssetId()), assets.asset(created.quoteAssetId()).scale(),
-                asset(created.baseAssetId())));
+            referenceData = referenceData.with(event.asset());
+        }
+        else if (InstrumentCreatedDecoder.TEMPLATE_ID == event.templateId())
+        {
+            referenceData = referenceData.with(event.instrument());
         }
     }
 
+    /** Returns null for an unknown instrument. */
     Instrument instrument(final int instrumentId)
     {
-        return instruments.get(instrumentId);
+        return referenceData.instrument(instrumentId);
     }
 
     String asset(final int assetId)
     {
-        return assets.asset(assetId).code();
+        return referenceData.asset(assetId).code();
     }
 
     String amount(final long minorUnits, final int assetId)
     {
-        return decimal(minorUnits, assets.asset(assetId).scale());
+        return decimal(minorUnits, referenceData.asset(assetId).scale());
+    }
+
+    static String quoteAmount(final Instrument instrument, final long minorUnits)
+    {
+        return decimal(minorUnits, instrument.quote().scale());
+    }
+
+    static String price(final Instrument instrument, final long mantissa)
+    {
+        return decimal(mantissa, instrument.priceScale());
+    }
+
+    static String quantity(final Instrument instrument, final long mantissa)
+    {
+        return decimal(mantissa, instrument.quantityScale());
     }
 
     private static String decimal(final long mantissa, final int scale)

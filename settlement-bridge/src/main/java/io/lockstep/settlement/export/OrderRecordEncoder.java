@@ -14,7 +14,7 @@ interface OrderRecordEncoder
     }
 
     /** @param fill null unless this record is a trade. */
-    String encode(long sequence, long timeNs, OrderFacts order, OrderEvent event, Fill fill);
+    String encode(long sequence, long timeNs, ExportedOrder order, OrderEvent event, Fill fill);
 
     /** Returns null if this format has no record for the reject. */
     String encodeReject(long sequence, long timeNs, CommandRejectedDecoder reject);

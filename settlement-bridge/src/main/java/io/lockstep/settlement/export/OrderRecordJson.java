@@ -2,7 +2,7 @@ package io.lockstep.settlement.export;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.client.OrderTypes;
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
@@ -12,6 +12,8 @@ import io.lockstep.sbe.event.CommandRejectedDecoder;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+
+import static io.lockstep.projection.OrderState.NONE;
 
 /**
  * Encodes order records as JSON, with the element names of the ISO 20022 order book message auth.113. Single-threaded.
@@ -24,7 +26,7 @@ final class OrderRecordJson implements OrderRecordEncoder
     private final boolean isFirstFormat;
     private final Markets markets;
     private JsonGenerator out;
-    private Markets.Instrument instrument;
+    private Instrument instrument;
 
     OrderRecordJson(final ExportOptions options, final Markets markets)
     {
@@ -41,9 +43,9 @@ final class OrderRecordJson implements OrderRecordEncoder
 
     @Override
     public String encode(
-        final long sequence, final long timeNs, final OrderFacts order, final OrderEvent event, final Fill fill)
+        final long sequence, final long timeNs, final ExportedOrder order, final OrderEvent event, final Fill fill)
     {
-        instrument = markets.instrument(order.instrumentId);
+        instrument = markets.instrument(order.view().instrumentId());
         final StringWriter text = new StringWriter(1_024);
         try (JsonGenerator generator = JSON.createGenerator(text))
         {
@@ -53,7 +55,7 @@ final class OrderRecordJson implements OrderRecordEncoder
             out.writeObjectFieldStart("OrdrData");
             out.writeObjectFieldStart("ClntId");
             out.writeObjectFieldStart("Prsn");
-            out.writeStringField("Id", Long.toString(order.accountId));
+            out.writeStringField("Id", Long.toString(order.view().accountId()));
             out.writeEndObject();
             out.writeEndObject();
             classification(order);
@@ -73,26 +75,26 @@ final class OrderRecordJson implements OrderRecordEncoder
         return text.toString();
     }
 
-    private void identification(final long sequence, final long timeNs, final OrderFacts order, final String eventType)
-        throws IOException
+    private void identification(
+        final long sequence, final long timeNs, final ExportedOrder order, final String eventType) throws IOException
     {
         out.writeObjectFieldStart("OrdrIdData");
         out.writeStringField("OrdrBookId", instrument.symbol());
         out.writeNumberField("SeqNb", sequence);
         out.writeObjectFieldStart("Prty");
         out.writeStringField("TmStmp",
-            Times.text(isFirstFormat ? order.priorityNs : Math.max(order.priorityNs, order.requeuedNs)));
+            Times.text(isFirstFormat ? order.priorityNs() : order.requeuedNs()));
         out.writeEndObject();
         out.writeStringField("TmStmp", Times.text(timeNs));
         out.writeStringField("TradVn", mic);
-        out.writeStringField("OrdrId", Long.toString(order.orderId));
-        out.writeStringField("DtOfRct", DayFiles.dayOf(order.acceptedNs).toString());
+        out.writeStringField("OrdrId", Long.toString(order.view().orderId()));
+        out.writeStringField("DtOfRct", DayFiles.dayOf(order.view().createTimeNs()).toString());
         out.writeObjectFieldStart("VldtyPrd");
-        out.writeStringField("VldtyPrdCd", validity(order.timeInForce));
+        out.writeStringField("VldtyPrdCd", validity(order.view().timeInForce()));
         out.writeEndObject();
-        if (OrderFacts.NONE != order.expireTimeNs)
+        if (NONE != order.view().expireTimeNs())
         {
-            out.writeStringField("VldtyDtTm", Times.text(order.expireTimeNs));
+            out.writeStringField("VldtyDtTm", Times.text(order.view().expireTimeNs()));
         }
         out.writeObjectFieldStart("EvtTp");
         out.writeStringField("Cd", eventType);
@@ -113,57 +115,58 @@ final class OrderRecordJson implements OrderRecordEncoder
         };
     }
 
-    private void classification(final OrderFacts order) throws IOException
+    private void classification(final ExportedOrder order) throws IOException
     {
         out.writeObjectFieldStart("OrdrClssfctn");
-        out.writeStringField("OrdrTp", order.orderType.name());
-        out.writeStringField("OrdrTpClssfctn", OrderTypes.isConditional(order.orderType) ? "STOP" : "LMTO");
+        out.writeStringField("OrdrTp", order.view().orderType().name());
+        out.writeStringField("OrdrTpClssfctn", order.view().isConditional() ? "STOP" : "LMTO");
         out.writeEndObject();
     }
 
-    private void prices(final OrderFacts order) throws IOException
+    private void prices(final ExportedOrder order) throws IOException
     {
         out.writeObjectFieldStart("OrdrPrics");
-        price("LmtPric", order.price);
-        price("StopPric", order.stopPrice);
+        price("LmtPric", order.view().price());
+        price("StopPric", order.view().stopPrice());
         out.writeEndObject();
     }
 
     private void price(final String name, final long price) throws IOException
     {
-        if (OrderFacts.NONE != price)
+        if (NONE != price)
         {
             out.writeObjectFieldStart(name);
             out.writeObjectFieldStart("MntryVal");
             out.writeObjectFieldStart("Amt");
-            out.writeStringField("value", instrument.price(price));
-            out.writeStringField("Ccy", instrument.quote());
+            out.writeStringField("value", Markets.price(instrument, price));
+            out.writeStringField("Ccy", instrument.quote().code());
             out.writeEndObject();
             out.writeEndObject();
             out.writeEndObject();
         }
     }
 
-    private void instructions(final OrderFacts order) throws IOException
+    private void instructions(final ExportedOrder order) throws IOException
     {
         out.writeObjectFieldStart("InstrData");
-        out.writeStringField("BuySellInd", Side.BUY == order.side ? "BUYI" : "SELL");
-        out.writeStringField("OrdrVldtySts", order.isOver || order.isWaiting ? "INAC" : "ACTI");
-        quantity("InitlQty", order.quantity);
-        quantity("RmngQty", order.leavesQuantity);
-        quantity("DispdQty", !isFirstFormat ? order.displayedQuantity() : OrderFacts.NONE == order.displayQuantity ?
-            order.leavesQuantity : Math.min(order.displayQuantity, order.leavesQuantity));
-        out.writeBooleanField("PssvOnlyInd", OrderType.LIMIT_MAKER == order.orderType);
-        out.writeBooleanField("SlfExctnPrvntn", SelfTradePrevention.NONE != order.selfTradePrevention);
+        out.writeStringField("BuySellInd", Side.BUY == order.view().side() ? "BUYI" : "SELL");
+        out.writeStringField("OrdrVldtySts", order.isActive() ? "ACTI" : "INAC");
+        quantity("InitlQty", order.view().quantity());
+        quantity("RmngQty", order.leavesQuantity());
+        final long peakQuantity = order.view().displayQuantity();
+        quantity("DispdQty", !isFirstFormat ? order.view().displayedQuantity() :
+            NONE == peakQuantity ? order.leavesQuantity() : Math.min(peakQuantity, order.leavesQuantity()));
+        out.writeBooleanField("PssvOnlyInd", OrderType.LIMIT_MAKER == order.view().orderType());
+        out.writeBooleanField("SlfExctnPrvntn", SelfTradePrevention.NONE != order.view().selfTradePrevention());
         out.writeEndObject();
     }
 
     private void quantity(final String name, final long quantity) throws IOException
     {
-        if (OrderFacts.NONE != quantity)
+        if (NONE != quantity)
         {
             out.writeObjectFieldStart(name);
-            out.writeStringField("Unit", instrument.quantity(quantity));
+            out.writeStringField("Unit", Markets.quantity(instrument, quantity));
             out.writeEndObject();
         }
     }

@@ -1,56 +1,43 @@
 package io.lockstep.settlement.export;
 
-import io.lockstep.client.OrderTypes;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.EventDispatcher;
-import io.lockstep.projection.EventListener;
+import io.lockstep.projection.OrderChange;
+import io.lockstep.projection.OrderListener;
+import io.lockstep.projection.OrderProjection;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.common.OrderStatus;
-import io.lockstep.sbe.event.AccountChangedDecoder;
-import io.lockstep.sbe.event.AccountCreatedDecoder;
-import io.lockstep.sbe.event.AssetCreatedDecoder;
-import io.lockstep.sbe.event.BalanceChangedDecoder;
-import io.lockstep.sbe.event.CommandAttributedDecoder;
+import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
-import io.lockstep.sbe.event.FeesChangedDecoder;
-import io.lockstep.sbe.event.GenesisRecordedDecoder;
-import io.lockstep.sbe.event.InstrumentCreatedDecoder;
-import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
-import io.lockstep.sbe.event.OrderAcceptedDecoder;
-import io.lockstep.sbe.event.OrderClosedDecoder;
-import io.lockstep.sbe.event.OrderFollowingDecoder;
-import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
-import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
-import io.lockstep.sbe.event.OrderPendingDecoder;
-import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
-import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
-import io.lockstep.sbe.event.OrderTriggeredDecoder;
-import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
-import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.Long2LongHashMap;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Exports one record per order lifecycle event. Single-threaded. */
-final class OrderRecords implements DayRecords
+/**
+ * Exports one record per change of the shared {@link OrderProjection}. It adds only the time priority, which the
+ * projection does not track. Single-threaded.
+ */
+final class OrderRecords implements DayRecords, OrderListener
 {
-    private final EventListener listener = new RecordListener();
+    private final OrderProjection projection = new OrderProjection(this);
     private final Markets markets = new Markets();
-    private final Long2ObjectHashMap<OrderFacts> open = new Long2ObjectHashMap<>();
-    private final List<OrderFacts> over = new ArrayList<>();
+    /** By id of an open order: when it was last moved to another price. */
+    private final Long2LongHashMap movedNs = new Long2LongHashMap(OrderState.NONE);
+    /** By id of an open iceberg: when it last replenished its displayed quantity. */
+    private final Long2LongHashMap replenishedNs = new Long2LongHashMap(OrderState.NONE);
     private final OrderRecordEncoder encoder;
-    private RecordedEvent event;
+    private EventView event;
     private Consumer<String> target;
     private int recordInEvent;
-    /** The aggressor order of the current command, or null. */
-    private OrderFacts taker;
+    /** The order that the current event has opened, or null. */
+    private OrderView opened;
 
     OrderRecords(final Function<Markets, OrderRecordEncoder> encoderFactory)
     {
@@ -60,101 +47,116 @@ final class OrderRecords implements DayRecords
     @Override
     public void onEvent(final RecordedEvent recorded, final Consumer<String> lines)
     {
-        event = recorded;
+        event = recorded.view();
         target = lines;
         recordInEvent = 0;
-        final EventView view = recorded.view();
-        markets.learn(view);
-        EventDispatcher.dispatch(view, listener);
-        if (0 != view.header().lastOfCommand())
+        opened = null;
+        markets.learn(event);
+        trackPriority();
+        EventDispatcher.dispatch(event, projection);
+        if (CommandRejectedDecoder.TEMPLATE_ID == event.templateId())
         {
-            // Not earlier: an event after the last fill may still release the order's remaining hold.
-            over.forEach((order) -> open.remove(order.orderId));
-            over.clear();
-            taker = null;
+            final String line = encoder.encodeReject(nextSequence(), timeNs(), event.rejected());
+            if (null != line)
+            {
+                target.accept(line);
+            }
         }
     }
 
-    private void pending(final OrderPendingDecoder order)
+    /** Runs before the projection applies the event, because it needs the previous displayed quantity. */
+    private void trackPriority()
     {
-        final OrderFacts facts = new OrderFacts(order, timeNs());
-        open.put(facts.orderId, facts);
-        write(facts, OrderEvent.ACCEPTED);
-    }
-
-    private void accepted(final OrderAcceptedDecoder order)
-    {
-        final boolean isConditional = OrderTypes.isConditional(order.orderType());
-        final OrderFacts pending = open.get(order.orderId());
-        if (null == pending)
+        if (OrderMovedDecoder.TEMPLATE_ID == event.templateId())
         {
-            final OrderFacts facts = new OrderFacts(order, timeNs(), isConditional);
-            taker = isConditional ? taker : facts;
-            open.put(facts.orderId, facts);
-            write(facts, OrderEvent.ACCEPTED);
+            movedNs.put(event.moved().orderId(), timeNs());
         }
-        else if (!isConditional)
+        else if (OrderReducedDecoder.TEMPLATE_ID == event.templateId() &&
+            CloseReason.SELF_TRADE == event.reduced().closeReason())
         {
-            activate(pending);
+            final OrderReducedDecoder reduced = event.reduced();
+            trackReplenishment(reduced.orderId(), reduced.reducedQuantity(), reduced.leavesQuantity());
+        }
+        else if (TradeDecoder.TEMPLATE_ID == event.templateId() && Bool.TRUE != event.trade().auction())
+        {
+            final TradeDecoder trade = event.trade();
+            final boolean isBuyerMaker = Side.SELL == trade.takerSide();
+            trackReplenishment(isBuyerMaker ? trade.buyerOrderId() : trade.sellerOrderId(), trade.quantity(),
+                isBuyerMaker ? trade.buyerLeavesQuantity() : trade.sellerLeavesQuantity());
         }
     }
 
-    private void triggered(final OrderTriggeredDecoder order)
+    private void trackReplenishment(final long orderId, final long takenQuantity, final long leavesQuantity)
     {
-        activate(open.get(order.orderId()));
-    }
-
-    private void activate(final OrderFacts facts)
-    {
-        taker = facts;
-        facts.isWaiting = false;
-        facts.priorityNs = timeNs();
-        write(facts, OrderEvent.ACTIVATED);
-    }
-
-    private void reduced(final OrderReducedDecoder order)
-    {
-        final OrderFacts facts = open.get(order.orderId());
-        facts.quantity = order.quantity();
-        facts.leavesQuantity = order.leavesQuantity();
-        final boolean isAmended = CloseReason.USER_REQUEST == order.closeReason();
-        if (!isAmended && taker != facts)
+        final OrderView order = projection.order(orderId);
+        if (OrderState.NONE != order.displayQuantity() && takenQuantity >= order.displayedQuantity() &&
+            leavesQuantity > 0)
         {
-            facts.takeFromDisplayed(order.reducedQuantity(), timeNs());
+            replenishedNs.put(orderId, timeNs());
         }
-        write(facts, isAmended ? OrderEvent.AMENDED : OrderEvent.DECREMENTED);
     }
 
-    private void moved(final OrderMovedDecoder order)
+    @Override
+    public void onOpened(final OrderView order)
     {
-        final OrderFacts facts = open.get(order.orderId());
-        taker = facts;
-        facts.displayAnew();
-        facts.price = order.price();
-        facts.priorityNs = timeNs();
-        write(facts, OrderEvent.AMENDED);
+        opened = order;
     }
 
-    private void replaced(final OrderReplacedDecoder order)
+    @Override
+    public void onDisplayed(final OrderView order, final long quantityBefore, final long quantityAfter)
     {
-        final OrderFacts old = open.get(order.replacedOrderId());
-        finish(old);
-        write(old, OrderEvent.REPLACED);
-        final OrderFacts facts = new OrderFacts(order, timeNs());
-        open.put(facts.orderId, facts);
-        write(facts, OrderEvent.ACCEPTED);
     }
 
-    private void closed(final OrderClosedDecoder order)
+    @Override
+    public void onClosed(final OrderView order)
     {
-        final OrderFacts facts = open.get(order.orderId());
-        // An order that its last fill has closed needs no further record.
-        if (!facts.isOver)
+    }
+
+    @Override
+    public void onChanged(final OrderView view, final OrderChange change)
+    {
+        final ExportedOrder order = export(view);
+        final OrderEvent type = switch (change)
         {
-            finish(facts);
-            write(facts,
-                OrderStatus.FILLED == order.orderStatus() ? OrderEvent.BUDGET_SPENT : endOf(order.closeReason()));
+            // A pending stop that is placed stays inactive, so it gets no record until it is triggered.
+            case ACCEPTED -> view == opened ? OrderEvent.ACCEPTED : order.isActivated() ? OrderEvent.ACTIVATED : null;
+            case TRIGGERED -> OrderEvent.ACTIVATED;
+            case AMENDED -> OrderEvent.AMENDED;
+            case DECREMENTED -> OrderEvent.DECREMENTED;
+            case COMPLETED -> OrderEvent.BUDGET_SPENT;
+            case ENDED -> OrderReplacedDecoder.TEMPLATE_ID == event.templateId() ?
+                OrderEvent.REPLACED : endOf(view.closeReason());
+        };
+        // An exhausted order already has its final record: its last fill.
+        if (null != type && !order.isExhausted())
+        {
+            target.accept(encoder.encode(nextSequence(), timeNs(), order, type, null));
         }
+    }
+
+    @Override
+    public void onFill(final OrderView view, final TradeDecoder trade)
+    {
+        final ExportedOrder order = export(view);
+        final OrderRecordEncoder.Fill fill = new OrderRecordEncoder.Fill(
+            trade.tradeId(), trade.price(), trade.quantity(), view.side() == trade.takerSide());
+        target.accept(encoder.encode(
+            nextSequence(), timeNs(), order, order.isExhausted() ? OrderEvent.FILLED : OrderEvent.PARTLY_FILLED, fill));
+    }
+
+    /** Adds the time priority to an order, and evicts it if the order has closed. */
+    private ExportedOrder export(final OrderView order)
+    {
+        final long orderId = order.orderId();
+        final long enteredNs = OrderState.NONE == order.workingTimeNs() ? order.createTimeNs() : order.workingTimeNs();
+        final long priorityNs = movedNs.getOrDefault(orderId, enteredNs);
+        final long requeuedNs = Math.max(priorityNs, replenishedNs.get(orderId));
+        if (!order.isOpen())
+        {
+            movedNs.remove(orderId);
+            replenishedNs.remove(orderId);
+        }
+        return new ExportedOrder(order, priorityNs, requeuedNs);
     }
 
     /** Classifies a close by its cause: the owner, the order's own terms, the venue, or a late rejection. */
@@ -167,201 +169,18 @@ final class OrderRecords implements DayRecords
                 OrderEvent.EXPIRED;
             case SELF_TRADE, INSTRUMENT_STATUS, ACCOUNT_STATUS, PRICE_BAND -> OrderEvent.CANCELLED_BY_VENUE;
             case INSUFFICIENT_BALANCE, WOULD_TAKE_LIQUIDITY, NOTIONAL -> OrderEvent.REJECTED;
-            case NONE, NON_REPRESENTABLE, SBE_UNKNOWN, NULL_VAL ->
-                throw new IllegalStateException("an order closed with reason " + reason +
-                    ", which this version does not know");
+            case NONE, NON_REPRESENTABLE, SBE_UNKNOWN, NULL_VAL -> throw new IllegalStateException(
+                "an order closed with reason " + reason + ", which this version does not know");
         };
-    }
-
-    private void trade(final TradeDecoder trade)
-    {
-        fill(trade, open.get(trade.buyerOrderId()), trade.buyerLeavesQuantity());
-        fill(trade, open.get(trade.sellerOrderId()), trade.sellerLeavesQuantity());
-    }
-
-    private void fill(final TradeDecoder trade, final OrderFacts facts, final long leavesQuantity)
-    {
-        final boolean isTaker = facts.side == trade.takerSide();
-        facts.leavesQuantity = leavesQuantity;
-        facts.cumQuoteAmount += trade.quoteAmount();
-        if (isTaker || Bool.TRUE == trade.auction())
-        {
-            facts.displayAnew();
-        }
-        else
-        {
-            facts.takeFromDisplayed(trade.quantity(), timeNs());
-        }
-        if (0 == leavesQuantity)
-        {
-            finish(facts);
-        }
-        target.accept(encoder.encode(nextSequence(), timeNs(), facts,
-            0 == leavesQuantity ? OrderEvent.FILLED : OrderEvent.PARTLY_FILLED,
-            new OrderRecordEncoder.Fill(trade.tradeId(), trade.price(), trade.quantity(), isTaker)));
-    }
-
-    private void rejected(final CommandRejectedDecoder reject)
-    {
-        final String line = encoder.encodeReject(nextSequence(), timeNs(), reject);
-        if (null != line)
-        {
-            target.accept(line);
-        }
     }
 
     private long nextSequence()
     {
-        return event.view().header().eventSeq() * OrderRecordEncoder.RECORDS_PER_EVENT + recordInEvent++;
-    }
-
-    private void finish(final OrderFacts order)
-    {
-        order.isOver = true;
-        over.add(order);
-    }
-
-    private void write(final OrderFacts order, final OrderEvent type)
-    {
-        target.accept(encoder.encode(nextSequence(), timeNs(), order, type, null));
+        return event.header().eventSeq() * OrderRecordEncoder.RECORDS_PER_EVENT + recordInEvent++;
     }
 
     private long timeNs()
     {
-        return event.view().header().clusterTimeNs();
-    }
-
-    private final class RecordListener implements EventListener
-    {
-        @Override
-        public void onOrderPending(final OrderPendingDecoder decoder)
-        {
-            pending(decoder);
-        }
-
-        @Override
-        public void onOrderAccepted(final OrderAcceptedDecoder decoder)
-        {
-            accepted(decoder);
-        }
-
-        @Override
-        public void onOrderTriggered(final OrderTriggeredDecoder decoder)
-        {
-            triggered(decoder);
-        }
-
-        @Override
-        public void onOrderReduced(final OrderReducedDecoder decoder)
-        {
-            reduced(decoder);
-        }
-
-        @Override
-        public void onOrderMoved(final OrderMovedDecoder decoder)
-        {
-            moved(decoder);
-        }
-
-        @Override
-        public void onOrderReplaced(final OrderReplacedDecoder decoder)
-        {
-            replaced(decoder);
-        }
-
-        @Override
-        public void onOrderClosed(final OrderClosedDecoder decoder)
-        {
-            closed(decoder);
-        }
-
-        @Override
-        public void onTrade(final TradeDecoder decoder)
-        {
-            trade(decoder);
-        }
-
-        @Override
-        public void onCommandRejected(final CommandRejectedDecoder decoder)
-        {
-            rejected(decoder);
-        }
-
-        // The other events have no order record.
-
-        @Override
-        public void onGenesisRecorded(final GenesisRecordedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onAssetCreated(final AssetCreatedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onInstrumentCreated(final InstrumentCreatedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onAccountCreated(final AccountCreatedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onBalanceChanged(final BalanceChangedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onStateHashTaken(final StateHashTakenDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onAccountChanged(final AccountChangedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onFeesChanged(final FeesChangedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onOrderListCreated(final OrderListCreatedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onOrderHoldRaised(final OrderHoldRaisedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onOrderRatesChanged(final OrderRatesChangedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onOrderRenamed(final OrderRenamedDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onOrderFollowing(final OrderFollowingDecoder decoder)
-        {
-        }
-
-        @Override
-        public void onCommandAttributed(final CommandAttributedDecoder decoder)
-        {
-        }
+        return event.header().clusterTimeNs();
     }
 }

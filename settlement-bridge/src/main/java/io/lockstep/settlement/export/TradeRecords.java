@@ -1,5 +1,6 @@
 package io.lockstep.settlement.export;
 
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.event.TradeDecoder;
 
@@ -23,14 +24,14 @@ final class TradeRecords implements DayRecords
             return;
         }
         final TradeDecoder trade = event.view().trade();
-        final Markets.Instrument instrument = markets.instrument(trade.instrumentId());
+        final Instrument instrument = markets.instrument(trade.instrumentId());
         // No field needs quoting: the core allows no comma in codes and symbols.
         target.accept(String.join(",",
             Long.toString(trade.tradeId()),
             Times.text(event.view().header().clusterTimeNs()),
             instrument.symbol(),
-            instrument.price(trade.price()),
-            instrument.quantity(trade.quantity()),
+            Markets.price(instrument, trade.price()),
+            Markets.quantity(instrument, trade.quantity()),
             markets.amount(trade.quoteAmount(), trade.quoteAssetId()),
             trade.takerSide().name(),
             Long.toString(trade.buyerAccountId()),

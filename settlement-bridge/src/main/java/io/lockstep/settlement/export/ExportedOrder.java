@@ -1,0 +1,37 @@
+package io.lockstep.settlement.export;
+
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+
+/**
+ * An order of the shared projection, with the values that only order records need. Valid until the next event.
+ *
+ * @param priorityNs when the order was accepted, activated or last moved to another price.
+ * @param requeuedNs the same, or when an iceberg later replenished its displayed quantity and so lost its priority.
+ */
+record ExportedOrder(OrderView view, long priorityNs, long requeuedNs)
+{
+    /** Returns {@link OrderState#NONE} for an order by quote quantity that has no fill yet. */
+    long leavesQuantity()
+    {
+        return OrderState.NONE == view.quantity() && 0 == view.cumQuantity() ?
+            OrderState.NONE : view.progress().leavesQuantity();
+    }
+
+    /** Returns whether the order's last fill left nothing of it. */
+    boolean isExhausted()
+    {
+        return 0 == leavesQuantity();
+    }
+
+    /** Returns false for an untriggered stop or a pending order of a list, even after it has closed. */
+    boolean isActivated()
+    {
+        return OrderState.NONE != view.workingTimeNs();
+    }
+
+    boolean isActive()
+    {
+        return view.isOpen() && isActivated() && !isExhausted();
+    }
+}
