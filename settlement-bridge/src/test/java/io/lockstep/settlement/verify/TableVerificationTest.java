@@ -215,6 +215,34 @@ class TableVerificationTest
     }
 
     @Test
+    void shouldAcceptAnUpgradedStoreWithoutCoverageOnlyUntilItsNewBridgeWrites()
+    {
+        tables.rows("history_progress").clear();
+        tables.add("schema_version", Map.of("id", "orders.self_trade_prevention", "version", CqlSchema.VERSION));
+        system.expectOnly();
+
+        // Earlier releases wrote no progress row for trades.
+        final Map<String, Object> trades = new HashMap<>(tables.row("settlement_progress", "id", "main"));
+        trades.put("id", "trades");
+        tables.add("settlement_progress", trades);
+        assertCoverageIsMissing();
+    }
+
+    @Test
+    void shouldRequireCoverageOfAStoreThatWasNeverUpgraded()
+    {
+        tables.rows("history_progress").clear();
+        assertCoverageIsMissing();
+    }
+
+    private void assertCoverageIsMissing()
+    {
+        final Map<String, Check> failed = VerifiedStream.of(stream.events()).failed(tables);
+        assertEquals(Set.of("cql history_progress"), failed.keySet());
+        assertEquals("row id=main is missing; row id=sums is missing", failed.get("cql history_progress").reasons());
+    }
+
+    @Test
     void shouldSkipOmittedGroupsAndRequireTheirRowsOnceTheyAreWrittenAgain()
     {
         final long end = stream.events().size();
