@@ -13,7 +13,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -133,7 +132,7 @@ public final class SettlementBridge implements AutoCloseable
             System.out.print(BridgeMetrics.LIST.help());
             return;
         }
-        final SettlementConfiguration configuration = CommandLine.configuration(
+        final SettlementConfiguration configuration = ConfigurationLoader.load(
             "SettlementBridge", "Writes the cluster's events to Kafka and a CQL store until SIGTERM.", args);
         try
         {
@@ -207,43 +206,6 @@ public final class SettlementBridge implements AutoCloseable
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context)
         {
             context.stop();
-        }
-    }
-
-    /** Loads the configuration file named on the command line, for the bridge and for check-stores. */
-    public static final class CommandLine
-    {
-        private CommandLine()
-        {
-        }
-
-        /** Returns the configuration. Exits the process after --help or a usage error. */
-        public static SettlementConfiguration configuration(
-            final String name, final String purpose, final String[] args)
-        {
-            if (args.length == 1 && ("--help".equals(args[0]) || "-h".equals(args[0])))
-            {
-                System.out.println("Usage: " + name + " CONFIG.properties\n" + purpose + "\n\n" +
-                    "Keys of CONFIG.properties:\n\n" + SettlementConfiguration.KEYS.help());
-                System.exit(0);
-            }
-            if (args.length != 1)
-            {
-                System.err.println("Usage: " + name + " CONFIG.properties (or --help)");
-                System.exit(EXIT_USAGE);
-            }
-            try
-            {
-                final SettlementConfiguration configuration = SettlementConfiguration.load(Path.of(args[0]));
-                configuration.warnings().forEach(LOG::warn);
-                return configuration;
-            }
-            catch (final ConfigurationException ex)
-            {
-                System.err.println(ex.getMessage());
-                System.exit(EXIT_USAGE);
-                throw ex;
-            }
         }
     }
 }

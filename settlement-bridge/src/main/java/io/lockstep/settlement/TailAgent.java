@@ -171,7 +171,7 @@ final class TailAgent extends Stoppable
         if (journal.lastEventSeq() > 0)
         {
             start = Start.JOURNAL;
-            return journal.last();
+            return new SinkPosition(journal.chainId(), journal.last());
         }
         if (Start.BEGINNING == start)
         {

@@ -322,7 +322,7 @@ class SinkRunnerTest
         start();
         awaitEvent(first, fresh.size());
         awaitEvent(second, fresh.size());
-        assertEquals(77, journal.last().chainId());
+        assertEquals(77, journal.chainId());
     }
 
     @Test

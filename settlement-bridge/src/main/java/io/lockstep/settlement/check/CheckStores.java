@@ -1,6 +1,6 @@
 package io.lockstep.settlement.check;
 
-import io.lockstep.settlement.SettlementBridge;
+import io.lockstep.settlement.ConfigurationLoader;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.NativeCodecs;
 
@@ -31,7 +31,7 @@ public final class CheckStores
             System.err.println(ONLY + ": must be one of " + STORES + ", not " + args[1]);
             System.exit(CheckReport.EXIT_NOT_CHECKED);
         }
-        final SettlementConfiguration configuration = SettlementBridge.CommandLine.configuration(
+        final SettlementConfiguration configuration = ConfigurationLoader.load(
             "CheckStores [--only cql|kafka]",
             "Tries every store feature that the bridge and the gateway rely on, in scratch tables and topics.\n" +
             "Exits 1 when a check fails, and 2 when a store cannot be reached.",

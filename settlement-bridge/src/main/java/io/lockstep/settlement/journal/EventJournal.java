@@ -5,7 +5,6 @@ import io.lockstep.idle.Sleeper;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkPosition;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.ExcerptTailer;
@@ -74,7 +73,8 @@ public final class EventJournal implements AutoCloseable
     private volatile Content content;
     private volatile long firstEventSeq;
     private volatile long lastEventSeq;
-    private SinkPosition last = SinkPosition.EMPTY;
+    private long lastChainId;
+    private Checkpoint last = Checkpoint.START;
 
     /** One generation of the queue. It is reference-counted, so that its files are never deleted under a reader. */
     private static final class Content
@@ -148,10 +148,16 @@ public final class EventJournal implements AutoCloseable
         return journal;
     }
 
-    /** Returns the position after the last event, or {@link SinkPosition#EMPTY}. For the appending thread only. */
-    public SinkPosition last()
+    /** Returns the checkpoint of the last event, or {@link Checkpoint#START}. For the appending thread only. */
+    public Checkpoint last()
     {
         return last;
+    }
+
+    /** Returns the events' unsigned chain id, or 0 if the journal is empty. For the appending thread only. */
+    public long chainId()
+    {
+        return lastChainId;
     }
 
     /** Returns 0 if the journal is empty. */
@@ -182,10 +188,10 @@ public final class EventJournal implements AutoCloseable
         final long chainHash,
         final long chainId)
     {
-        if (0 != lastEventSeq && (eventSeq != lastEventSeq + 1 || chainId != last.chainId()))
+        if (0 != lastEventSeq && (eventSeq != lastEventSeq + 1 || chainId != lastChainId))
         {
             throw new JournalDamagedException("event " + eventSeq + " of chain " + Long.toUnsignedString(chainId) +
-                " does not follow " + lastEventSeq + " of " + Long.toUnsignedString(last.chainId()));
+                " does not follow " + lastEventSeq + " of " + Long.toUnsignedString(lastChainId));
         }
         excerpt.putLong(0, eventSeq, ByteOrder.LITTLE_ENDIAN);
         excerpt.putLong(POSITION_OFFSET, endPosition, ByteOrder.LITTLE_ENDIAN);
@@ -201,7 +207,8 @@ public final class EventJournal implements AutoCloseable
         {
             readBack(eventSeq, appender.lastIndexAppended());
         }
-        last = new SinkPosition(chainId, new Checkpoint(eventSeq, endPosition, chainHash));
+        lastChainId = chainId;
+        last = new Checkpoint(eventSeq, endPosition, chainHash);
         if (0 == firstEventSeq)
         {
             firstEventSeq = eventSeq;
@@ -215,7 +222,8 @@ public final class EventJournal implements AutoCloseable
         final long generation = newestGeneration() + 1;
         lastEventSeq = 0;
         firstEventSeq = 0;
-        last = SinkPosition.EMPTY;
+        lastChainId = 0;
+        last = Checkpoint.START;
         if (null != content)
         {
             content.discarded = true;
@@ -389,7 +397,8 @@ public final class EventJournal implements AutoCloseable
             {
                 throw new JournalDamagedException("cannot read from event " + from + " to " + end);
             }
-            last = SinkPosition.after(newest);
+            lastChainId = newest.chainId();
+            last = new Checkpoint(newest.eventSeq(), newest.position(), newest.chainHash());
             firstEventSeq = first;
             lastEventSeq = newest.eventSeq();
         }

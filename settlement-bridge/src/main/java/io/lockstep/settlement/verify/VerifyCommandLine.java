@@ -1,7 +1,7 @@
 package io.lockstep.settlement.verify;
 
 import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.SettlementBridge;
+import io.lockstep.settlement.ConfigurationLoader;
 import io.lockstep.settlement.SettlementConfiguration;
 
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ record VerifyCommandLine(
             options.put(args[next], args[next + 1]);
             next += 2;
         }
-        final SettlementConfiguration configuration = SettlementBridge.CommandLine.configuration(
+        final SettlementConfiguration configuration = ConfigurationLoader.load(
             "Verify [OPTIONS]",
             """
             Compares the recorded events of all nodes, Kafka and the CQL store; exits 1 on a difference, and when a node

@@ -74,7 +74,7 @@ class EventJournalTest
         }
         try (EventJournal journal = EventJournal.open(directory); EventJournal.Reader reader = journal.reader())
         {
-            assertEquals(SinkPosition.after(events.get(299)), journal.last());
+            assertEquals(SinkPosition.after(events.get(299)), new SinkPosition(journal.chainId(), journal.last()));
             assertEquals(1, journal.firstEventSeq());
             append(journal, events.subList(300, 400));
             assertTrue(reader.seek(300));
@@ -98,7 +98,7 @@ class EventJournalTest
         });
         try (EventJournal journal = EventJournal.open(directory))
         {
-            assertEquals(SinkPosition.EMPTY, journal.last());
+            assertEquals(SinkPosition.EMPTY, new SinkPosition(journal.chainId(), journal.last()));
             append(journal, events);
             assertEquals(events.size(), journal.lastEventSeq());
         }
@@ -118,7 +118,7 @@ class EventJournalTest
         });
         try (EventJournal journal = EventJournal.open(directory))
         {
-            assertEquals(SinkPosition.EMPTY, journal.last());
+            assertEquals(SinkPosition.EMPTY, new SinkPosition(journal.chainId(), journal.last()));
             append(journal, events);
             assertEquals(events.size(), journal.lastEventSeq());
         }
@@ -211,7 +211,7 @@ class EventJournalTest
         }
         try (EventJournal journal = EventJournal.open(directory, TestRollCycles.TEST_SECONDLY, clock))
         {
-            assertEquals(SinkPosition.after(events.get(499)), journal.last());
+            assertEquals(SinkPosition.after(events.get(499)), new SinkPosition(journal.chainId(), journal.last()));
             assertEquals(401, journal.firstEventSeq());
         }
     }
