@@ -37,7 +37,7 @@ public final class RunningSink implements AutoCloseable
             {
                 throw new IllegalStateException("the journal does not reach back to the first event");
             },
-            new SinkOrders(folder, sink.name()),
+            new SinkCommands(folder, sink.name()),
             (damage) -> status.halted("the journal is damaged: " + damage), maxEvents);
         runner.start();
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * crash of its store. The nodes may purge their recordings below that event. The journal does not count, because it
  * does not survive a power failure.
  */
-final class AckSender extends Stoppable
+final class AckSender extends StoppableLoop
 {
     private static final Logger LOG = LoggerFactory.getLogger(AckSender.class);
     private static final long ACK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -29,7 +29,7 @@ final class AckSender extends Stoppable
     private final SettlementConfiguration configuration;
     private final List<SinkStatus> sinks;
     private final TailAgent tail;
-    private final AckedAge age = new AckedAge();
+    private final AckAgeTracker age = new AckAgeTracker();
     private String lastReason = "";
     private volatile boolean connected;
     private volatile long ackedEventSeq;
@@ -70,7 +70,7 @@ final class AckSender extends Stoppable
                 .aeronDirectoryName(configuration.aeronDir())
                 .keyFile(configuration.clusterKeyFile())
                 .connectTimeoutNs(CONNECT_TIMEOUT_NS)
-                .listener(new Deaf())))
+                .listener(new NoOpListener())))
             {
                 serve(client);
             }
@@ -130,7 +130,7 @@ final class AckSender extends Stoppable
     }
 
     /** Ignores all egress, because acks get no reply. */
-    private static final class Deaf implements ExchangeListener
+    private static final class NoOpListener implements ExchangeListener
     {
         @Override
         public void onExecutionReport(final ExecutionReportDecoder report)

@@ -115,7 +115,7 @@ final class BridgeMetrics
         if (null != operations)
         {
             scrape.add(OPERATIONS, operations.counts().applied(), "applied")
-                .add(OPERATIONS, operations.counts().refused(), "refused")
+                .add(OPERATIONS, operations.counts().rejected(), "refused")
                 .add(OPERATIONS_WAITING, operations.counts().waiting())
                 .add(OPERATIONS_STALLED, operations.stalledNs() / 1e9);
         }

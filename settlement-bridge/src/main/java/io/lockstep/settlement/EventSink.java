@@ -43,7 +43,7 @@ public interface EventSink extends AutoCloseable
      *
      * @return the store's position.
      */
-    default SinkPosition takeTurn() throws Exception
+    default SinkPosition tryAcquireLease() throws Exception
     {
         return open();
     }

@@ -1,6 +1,6 @@
 package io.lockstep.settlement;
 
-import io.lockstep.settlement.operations.BalanceOperations;
+import io.lockstep.settlement.operations.BalanceOperationsConsumer;
 import io.lockstep.settlement.operations.OperationCounts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs {@link BalanceOperations} on its own thread, and reopens it after any failure. */
-final class OperationsAgent extends Stoppable
+/** Runs {@link BalanceOperationsConsumer} on its own thread, and reopens it after any failure. */
+final class OperationsAgent extends StoppableLoop
 {
     private static final Logger LOG = LoggerFactory.getLogger(OperationsAgent.class);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -18,7 +18,7 @@ final class OperationsAgent extends Stoppable
     private final SettlementConfiguration configuration;
     private final SinkStatus status = new SinkStatus();
     private final OperationCounts counts = new OperationCounts();
-    private final Consumer<BalanceOperations.FailPoint> failPoints = FailPoints.fromProperty();
+    private final Consumer<BalanceOperationsConsumer.FailPoint> failPoints = FailPoints.fromProperty();
     private volatile long workedNs = System.nanoTime();
 
     OperationsAgent(final SettlementConfiguration configuration)
@@ -48,7 +48,8 @@ final class OperationsAgent extends Stoppable
     {
         while (!isStopped())
         {
-            try (BalanceOperations operations = new BalanceOperations(configuration, this::isStopped, failPoints))
+            try (BalanceOperationsConsumer operations =
+                new BalanceOperationsConsumer(configuration, this::isStopped, failPoints))
             {
                 while (!isStopped())
                 {

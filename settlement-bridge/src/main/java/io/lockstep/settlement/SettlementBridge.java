@@ -4,7 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.KeyRange;
-import io.lockstep.settlement.cql.RetentionLimit;
+import io.lockstep.settlement.cql.RetentionValidator;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.kafka.KafkaSink;
 import io.lockstep.settlement.kafka.NativeCodecs;
@@ -49,7 +49,7 @@ public final class SettlementBridge implements AutoCloseable
     public SettlementBridge(final SettlementConfiguration configuration) throws IOException
     {
         identity = WriterIdentity.open(configuration.journalDir());
-        driver = BridgeDriver.launchUnlessRunning(configuration.aeronDir(), configuration.journalDir());
+        driver = MediaDriverLauncher.launchUnlessRunning(configuration.aeronDir(), configuration.journalDir());
         NativeCodecs.prepareBridge(configuration);
         journal = EventJournal.open(configuration.journalDir());
         final List<SinkStatus> statuses =
@@ -88,7 +88,7 @@ public final class SettlementBridge implements AutoCloseable
     private SinkRunner runner(
         final EventSink sink, final SinkStatus status, final SettlementConfiguration configuration)
     {
-        return new SinkRunner(sink, status, journal, source, new SinkOrders(configuration.journalDir(), sink.name()),
+        return new SinkRunner(sink, status, journal, source, new SinkCommands(configuration.journalDir(), sink.name()),
             tail::journalDamaged, configuration.batchMaxEvents());
     }
 
@@ -136,7 +136,7 @@ public final class SettlementBridge implements AutoCloseable
             "SettlementBridge", "Writes the cluster's events to Kafka and a CQL store until SIGTERM.", args);
         try
         {
-            RetentionLimit.requireAtStart(configuration);
+            RetentionValidator.requireAtStart(configuration);
         }
         catch (final ConfigurationException ex)
         {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * Runs one sink: reads the journal from the sink's position and writes it in batches. After a transient failure it
  * reopens the sink and resumes from the position recorded in the store.
  */
-final class SinkRunner extends Stoppable
+final class SinkRunner extends StoppableLoop
 {
     /** States of the runner's loop. */
     private enum Stage
@@ -71,7 +71,7 @@ final class SinkRunner extends Stoppable
     private final EventJournal journal;
     private final Sleeper newEvents;
     private final EventSource recording;
-    private final SinkOrders orders;
+    private final SinkCommands commands;
     private final Consumer<String> journalDamaged;
     private final int maxEvents;
     private final List<SettlementEvent> batch = new ArrayList<>();
@@ -82,7 +82,7 @@ final class SinkRunner extends Stoppable
     /** The last event passed to the sink. The last durable event is in {@link #status}. */
     private SinkPosition position;
     private EventJournal.Reader reader;
-    private RecordedEvents recorded;
+    private ArchiveEventReader recorded;
     /** The event that cut the last batch short, because its type is unknown or it is to be skipped. */
     private SettlementEvent heldBack;
     private boolean isChainProven;
@@ -96,8 +96,8 @@ final class SinkRunner extends Stoppable
     private long resetAfter;
     private long resetUntil;
     /** The pending skip command as "eventSeq reason", or null. */
-    private String skipOrder;
-    private long ordersReadNs;
+    private String skipCommand;
+    private long commandsReadNs;
     private long openedNs;
     private long checkedNs;
     private long nextBatchNs;
@@ -116,7 +116,7 @@ final class SinkRunner extends Stoppable
         final SinkStatus status,
         final EventJournal journal,
         final EventSource recording,
-        final SinkOrders orders,
+        final SinkCommands commands,
         final Consumer<String> journalDamaged,
         final int maxEvents)
     {
@@ -126,8 +126,8 @@ final class SinkRunner extends Stoppable
         this.journal = journal;
         newEvents = journal.newSleeper();
         this.recording = recording;
-        this.orders = orders;
-        this.ordersReadNs = System.nanoTime() - CHECK_INTERVAL_NS;
+        this.commands = commands;
+        this.commandsReadNs = System.nanoTime() - CHECK_INTERVAL_NS;
         this.journalDamaged = journalDamaged;
         this.maxEvents = maxEvents;
     }
@@ -149,12 +149,12 @@ final class SinkRunner extends Stoppable
         {
             try
             {
-                obey();
+                executeCommands();
                 stage = next();
             }
             catch (final JournalDamagedException ex)
             {
-                distrustJournal(ex);
+                onJournalDamaged(ex);
             }
             catch (final SinkHaltedException | UnknownEventException ex)
             {
@@ -165,7 +165,7 @@ final class SinkRunner extends Stoppable
                 if (0 != resetUntil)
                 {
                     // The reset would fail again on every resume.
-                    orders.done(SinkOrders.Order.RESET);
+                    commands.done(SinkCommands.Command.RESET);
                 }
                 halt("the nodes' recording does not continue from the store's position: " + ex.getMessage());
             }
@@ -201,42 +201,42 @@ final class SinkRunner extends Stoppable
     }
 
     /** Executes pending operator commands, at most once a second. */
-    private void obey() throws Exception
+    private void executeCommands() throws Exception
     {
-        if (System.nanoTime() - ordersReadNs < CHECK_INTERVAL_NS)
+        if (System.nanoTime() - commandsReadNs < CHECK_INTERVAL_NS)
         {
             return;
         }
-        ordersReadNs = System.nanoTime();
-        if (null != orders.read(SinkOrders.Order.RESUME))
+        commandsReadNs = System.nanoTime();
+        if (null != commands.read(SinkCommands.Command.RESUME))
         {
-            orders.done(SinkOrders.Order.PAUSE);
-            orders.done(SinkOrders.Order.RESUME);
-            startAgain("resumes");
+            commands.done(SinkCommands.Command.PAUSE);
+            commands.done(SinkCommands.Command.RESUME);
+            restart("resumes");
         }
-        final String pause = orders.read(SinkOrders.Order.PAUSE);
+        final String pause = commands.read(SinkCommands.Command.PAUSE);
         if (null != pause)
         {
             if (Stage.PAUSED != stage)
             {
-                startAgain("is paused: " + pause);
+                restart("is paused: " + pause);
                 stage = Stage.PAUSED;
             }
             status.paused(pause);
             return;
         }
-        final String rebuild = orders.read(SinkOrders.Order.REBUILD);
+        final String rebuild = commands.read(SinkCommands.Command.REBUILD);
         if (null != rebuild)
         {
-            startAgain("is wiped and rebuilt: " + rebuild);
+            restart("is wiped and rebuilt: " + rebuild);
             requireFirstEvent();
             sink.wipe(rebuild);
-            orders.done(SinkOrders.Order.REBUILD);
+            commands.done(SinkCommands.Command.REBUILD);
         }
-        else if (Stage.HALTED == stage && null != orders.read(SinkOrders.Order.SKIP) ||
-            0 == resetUntil && null != orders.read(SinkOrders.Order.RESET))
+        else if (Stage.HALTED == stage && null != commands.read(SinkCommands.Command.SKIP) ||
+            0 == resetUntil && null != commands.read(SinkCommands.Command.RESET))
         {
-            startAgain("reopens for an operator command");
+            restart("reopens for an operator command");
         }
     }
 
@@ -244,7 +244,7 @@ final class SinkRunner extends Stoppable
     private void requireFirstEvent() throws Exception
     {
         final long begunNs = System.nanoTime();
-        try (RecordedEvents all = new RecordedEvents(recording, SinkPosition.EMPTY))
+        try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
         {
             while (null == all.next())
             {
@@ -257,14 +257,14 @@ final class SinkRunner extends Stoppable
         }
         catch (final TailHaltedException ex)
         {
-            orders.done(SinkOrders.Order.REBUILD);
+            commands.done(SinkCommands.Command.REBUILD);
             throw new SinkHaltedException(
                 "rebuild rejected: the nodes cannot replay from event 1; the store is unchanged, and resume " +
                 "continues it: " + ex.getMessage());
         }
     }
 
-    private void startAgain(final String why)
+    private void restart(final String why)
     {
         LOG.info("sink {} {}", sink.name(), why);
         closeAll();
@@ -282,13 +282,13 @@ final class SinkRunner extends Stoppable
     private Stage standBy() throws Exception
     {
         pause(STANDBY_INTERVAL_NS);
-        return isStopped() ? Stage.STANDING_BY : begin(sink.takeTurn());
+        return isStopped() ? Stage.STANDING_BY : begin(sink.tryAcquireLease());
     }
 
     private Stage begin(final SinkPosition held) throws Exception
     {
         position = afterReset(held);
-        skipOrder = orders.read(SinkOrders.Order.SKIP);
+        skipCommand = commands.read(SinkCommands.Command.SKIP);
         status.position(position);
         status.synced(sink.check());
         checkedNs = System.nanoTime();
@@ -314,7 +314,7 @@ final class SinkRunner extends Stoppable
      */
     private SinkPosition afterReset(final SinkPosition held)
     {
-        final String reset = orders.read(SinkOrders.Order.RESET);
+        final String reset = commands.read(SinkCommands.Command.RESET);
         if (null == reset || null != sink.otherWriter())
         {
             return held;
@@ -324,7 +324,7 @@ final class SinkRunner extends Stoppable
         {
             LOG.warn("sink {} ignores the reset: it has no event after {}", sink.name(), reset);
             resetAfter = 0;
-            orders.done(SinkOrders.Order.RESET);
+            commands.done(SinkCommands.Command.RESET);
             return held;
         }
         resetUntil = held.eventSeq();
@@ -360,7 +360,7 @@ final class SinkRunner extends Stoppable
         LOG.error("ALARM sink {} halted: {}", sink.name(), reason);
     }
 
-    private void distrustJournal(final JournalDamagedException ex)
+    private void onJournalDamaged(final JournalDamagedException ex)
     {
         LOG.warn("sink {} found the journal corrupt: {}", sink.name(), ex.getMessage());
         journalDamaged.accept(ex.getMessage());
@@ -473,7 +473,7 @@ final class SinkRunner extends Stoppable
         {
             LOG.info("sink {} replays from the nodes at event {}, because the journal starts at event {}",
                 sink.name(), position.eventSeq() + 1, journal.firstEventSeq());
-            recorded = new RecordedEvents(recording, position);
+            recorded = new ArchiveEventReader(recording, position);
             suspectSinceNs = 0;
             return Stage.REFILLING;
         }
@@ -576,7 +576,7 @@ final class SinkRunner extends Stoppable
     {
         report(last);
         status.stored(events);
-        EventLog.stored(sink.name(), last.eventSeq(), events);
+        EventLogger.stored(sink.name(), last.eventSeq(), events);
     }
 
     private void report(final SettlementEvent event)
@@ -592,7 +592,7 @@ final class SinkRunner extends Stoppable
         {
             resetAfter = 0;
             resetUntil = 0;
-            orders.done(SinkOrders.Order.RESET);
+            commands.done(SinkCommands.Command.RESET);
         }
     }
 
@@ -613,10 +613,10 @@ final class SinkRunner extends Stoppable
         {
             view.wrap(event.buffer(), 0).requireKnown();
         }
-        LOG.warn("ALARM sink {} skips event {}", sink.name(), skipOrder);
-        sink.skip(event, skipOrder.substring(skipOrder.indexOf(' ') + 1));
-        orders.done(SinkOrders.Order.SKIP);
-        skipOrder = null;
+        LOG.warn("ALARM sink {} skips event {}", sink.name(), skipCommand);
+        sink.skip(event, skipCommand.substring(skipCommand.indexOf(' ') + 1));
+        commands.done(SinkCommands.Command.SKIP);
+        skipCommand = null;
         heldBack = null;
         report(event);
         moveTo(event);
@@ -625,7 +625,7 @@ final class SinkRunner extends Stoppable
 
     private long skippedSeq()
     {
-        return null == skipOrder ? -1 : Long.parseLong(skipOrder.substring(0, skipOrder.indexOf(' ')));
+        return null == skipCommand ? -1 : Long.parseLong(skipCommand.substring(0, skipCommand.indexOf(' ')));
     }
 
     /**

@@ -154,7 +154,7 @@ final class StatusServer implements AutoCloseable
             {
                 generator.writeObjectFieldStart("operations");
                 generator.writeNumberField("applied", operations.counts().applied());
-                generator.writeNumberField("refused", operations.counts().refused());
+                generator.writeNumberField("refused", operations.counts().rejected());
                 generator.writeStringField("state", operations.status().state().name());
                 generator.writeStringField("error", operations.status().error());
                 generator.writeEndObject();

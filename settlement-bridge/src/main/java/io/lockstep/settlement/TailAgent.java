@@ -24,7 +24,7 @@ import java.util.function.Function;
  * It resumes after the journal's last event or, if the journal is empty, after the lowest sink position. If the cluster
  * cannot continue from there, it starts at event 1, which identifies the chain. If that fails too, it halts.
  */
-final class TailAgent extends Stoppable
+final class TailAgent extends StoppableLoop
 {
     private static final Logger LOG = LoggerFactory.getLogger(TailAgent.class);
     private static final int FRAGMENT_LIMIT = 256;
@@ -311,6 +311,6 @@ final class TailAgent extends Stoppable
         eventAges.record(TimeUnit.MILLISECONDS.toNanos(nowMs) - view.header().clusterTimeNs());
         position = new SinkPosition(chainId, new Checkpoint(eventSeq, endPosition, chainHash));
         error = "";
-        EventLog.received(view);
+        EventLogger.received(view);
     }
 }

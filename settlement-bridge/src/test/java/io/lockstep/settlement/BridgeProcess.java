@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/** A {@link PartWriter} in a process of its own. */
+/** A {@link ShardWriter} in a process of its own. */
 final class BridgeProcess implements AutoCloseable
 {
     private final Path directory;
@@ -44,7 +44,7 @@ final class BridgeProcess implements AutoCloseable
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter((argument) -> argument.startsWith("--add-") || argument.startsWith("-D"))
             .forEach(command::add);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), PartWriter.class.getName(),
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), ShardWriter.class.getName(),
             configuration.toString(), lastEvent.toString()));
         process = new ProcessBuilder(command).redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("log.txt").toFile())).start();

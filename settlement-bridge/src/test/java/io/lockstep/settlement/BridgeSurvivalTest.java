@@ -41,7 +41,7 @@ final class BridgeSurvivalTest
     private Path directory;
 
     /** Runs the bridge. Once it has started, this uses every codec, and then lets a loop of the bridge end. */
-    static final class Child extends Stoppable
+    static final class Child extends StoppableLoop
     {
         private Child()
         {

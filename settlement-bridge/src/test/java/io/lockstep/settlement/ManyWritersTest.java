@@ -133,14 +133,14 @@ class ManyWritersTest
 
             // Two take the part for their own: one sleeps through its replacement, then goes on writing.
             third.start();
-            showEventsUpTo(PartWriter.EVENTS);
+            showEventsUpTo(ShardWriter.EVENTS);
             until(() -> eventSeq(FIRST_PART) > 2_000);
             first.signal("STOP");
-            until(() -> PartWriter.EVENTS == eventSeq(FIRST_PART) && writer(FIRST_PART).equals(third.name()));
+            until(() -> ShardWriter.EVENTS == eventSeq(FIRST_PART) && writer(FIRST_PART).equals(third.name()));
             final int asleep = first.log().length();
             first.signal("CONT");
             until(() -> first.log().indexOf("sink cql will be reopened", asleep) > 0);
-            until(() -> PartWriter.EVENTS == eventSeq(CqlSink.MAIN));
+            until(() -> ShardWriter.EVENTS == eventSeq(CqlSink.MAIN));
         }
         catch (final Exception | AssertionError ex)
         {
@@ -156,7 +156,7 @@ class ManyWritersTest
     {
         final StreamCheck stream = new StreamCheck("stream");
         final EventModel model = new EventModel();
-        for (final SettlementEvent event : PartWriter.events())
+        for (final SettlementEvent event : ShardWriter.events())
         {
             stream.onEvent(event.buffer(), 0, event.bytes().length, event.position());
             model.onEvent(event.buffer(), 0);

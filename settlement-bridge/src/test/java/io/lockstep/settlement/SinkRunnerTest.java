@@ -182,9 +182,9 @@ class SinkRunnerTest
         return new ListedEvents(cluster).open(chainId, checkpoint, handler);
     }
 
-    private SinkOrders orders(final MemorySink sink)
+    private SinkCommands orders(final MemorySink sink)
     {
-        return new SinkOrders(directory, sink.name);
+        return new SinkCommands(directory, sink.name);
     }
 
     private void start()
@@ -419,7 +419,7 @@ class SinkRunnerTest
         cluster.addAll(events.subList(0, 300));
         start();
         awaitEvent(second, 300);
-        orders(second).give(SinkOrders.Order.PAUSE, "maintenance");
+        orders(second).issue(SinkCommands.Command.PAUSE, "maintenance");
         awaitState(second, SinkStatus.State.PAUSED);
         assertEquals("maintenance", second.status.error());
         cluster.addAll(events.subList(300, 500));
@@ -428,7 +428,7 @@ class SinkRunnerTest
         start();
         awaitState(second, SinkStatus.State.PAUSED);
         assertEquals(300, second.eventSeq(), "also after a restart");
-        orders(second).give(SinkOrders.Order.RESUME, "");
+        orders(second).issue(SinkCommands.Command.RESUME, "");
         awaitEvent(second, 500);
     }
 
@@ -443,7 +443,7 @@ class SinkRunnerTest
         awaitEvent(first, 400);
         awaitEvent(second, 400);
         second.start = SinkPosition.EMPTY;
-        orders(second).give(SinkOrders.Order.REBUILD, "");
+        orders(second).issue(SinkCommands.Command.REBUILD, "");
         await().atMost(20, TimeUnit.SECONDS).until(() -> 400 == second.held.size());
         cluster.addAll(events.subList(400, 500));
         awaitEvent(second, 500);
@@ -453,8 +453,8 @@ class SinkRunnerTest
 
     /** Nodes may delete what the stores have. */
     @ParameterizedTest
-    @EnumSource(value = SinkOrders.Order.class, names = {"REBUILD", "RESET"})
-    void shouldKeepWhatAStoreHasWhenItCouldNotBeFilledAgain(final SinkOrders.Order order) throws Exception
+    @EnumSource(value = SinkCommands.Command.class, names = {"REBUILD", "RESET"})
+    void shouldKeepWhatAStoreHasWhenItCouldNotBeFilledAgain(final SinkCommands.Command order) throws Exception
     {
         final List<SettlementEvent> events = EventStreamFixture.random(19, 500).events();
         cluster.addAll(events.subList(0, 400));
@@ -463,11 +463,11 @@ class SinkRunnerTest
         start();
         awaitEvent(second, 400);
         isFirstEventDeleted = true;
-        orders(second).give(order, SinkOrders.Order.RESET == order ? "100" : "");
+        orders(second).issue(order, SinkCommands.Command.RESET == order ? "100" : "");
         awaitState(second, SinkStatus.State.HALTED);
         assertEquals(400, second.eventSeq());
         cluster.addAll(events.subList(400, 500));
-        orders(second).give(SinkOrders.Order.RESUME, "");
+        orders(second).issue(SinkCommands.Command.RESUME, "");
         awaitEvent(second, 500);
     }
 
@@ -478,11 +478,11 @@ class SinkRunnerTest
         cluster.addAll(events);
         start();
         awaitEvent(second, 300);
-        orders(second).give(SinkOrders.Order.RESET, "120");
+        orders(second).issue(SinkCommands.Command.RESET, "120");
         await().atMost(20, TimeUnit.SECONDS).until(() -> 300 + 180 == second.held.size());
         assertEquals(events.subList(120, 300).stream().map(SettlementEvent::eventSeq).toList(),
             second.held.subList(300, 480).stream().map(SettlementEvent::eventSeq).toList());
-        await().atMost(20, TimeUnit.SECONDS).until(() -> null == orders(second).read(SinkOrders.Order.RESET));
+        await().atMost(20, TimeUnit.SECONDS).until(() -> null == orders(second).read(SinkCommands.Command.RESET));
     }
 
     @Test
@@ -492,8 +492,8 @@ class SinkRunnerTest
         cluster.addAll(events.subList(0, 100));
         start();
         awaitEvent(second, 100);
-        orders(second).give(SinkOrders.Order.RESET, "200");
-        await().atMost(20, TimeUnit.SECONDS).until(() -> null == orders(second).read(SinkOrders.Order.RESET));
+        orders(second).issue(SinkCommands.Command.RESET, "200");
+        await().atMost(20, TimeUnit.SECONDS).until(() -> null == orders(second).read(SinkCommands.Command.RESET));
         cluster.addAll(events.subList(100, 300));
         awaitEvent(second, 300);
     }
@@ -509,7 +509,7 @@ class SinkRunnerTest
         awaitState(second, SinkStatus.State.HALTED);
         assertEquals("event 77: poison", second.status.error());
         assertEquals(76, second.eventSeq());
-        orders(second).give(SinkOrders.Order.SKIP, "77 as the store's makers say");
+        orders(second).issue(SinkCommands.Command.SKIP, "77 as the store's makers say");
         awaitEvent(second, 200);
         assertEquals(List.of("77 as the store's makers say"), second.skipped);
     }

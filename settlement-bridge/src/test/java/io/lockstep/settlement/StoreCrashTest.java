@@ -70,7 +70,7 @@ class StoreCrashTest
         configuration = TestConfiguration.with("cql.contact", store.contact(), "cql.keyspace", name);
         journal = EventJournal.open(directory.resolve(name));
         runner = new SinkRunner(new CqlSink(configuration, status, "test"), status, journal,
-            new ListedEvents(events), new SinkOrders(directory.resolve(name), "cql"), (reason) ->
+            new ListedEvents(events), new SinkCommands(directory.resolve(name), "cql"), (reason) ->
         {
             throw new AssertionError(reason);
         }, 200);

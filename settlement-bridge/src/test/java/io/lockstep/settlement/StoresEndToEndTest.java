@@ -156,10 +156,10 @@ class StoresEndToEndTest
         final TailAgent tail = new TailAgent(new ListedEvents(events), journal, List.of(kafkaStatus, cqlStatus));
         final int maxEvents = configuration.batchMaxEvents();
         final SinkRunner kafkaRunner = new SinkRunner(new FaultySink(new KafkaSink(configuration, kafkaStatus, "test")),
-            kafkaStatus, journal, new ListedEvents(events), new SinkOrders(directory, "kafka"),
+            kafkaStatus, journal, new ListedEvents(events), new SinkCommands(directory, "kafka"),
             tail::journalDamaged, maxEvents);
         final SinkRunner cqlRunner = new SinkRunner(new FaultySink(new CqlSink(configuration, cqlStatus, "test")),
-            cqlStatus, journal, new ListedEvents(events), new SinkOrders(directory, "cql"),
+            cqlStatus, journal, new ListedEvents(events), new SinkCommands(directory, "cql"),
             tail::journalDamaged, maxEvents);
         try
         {

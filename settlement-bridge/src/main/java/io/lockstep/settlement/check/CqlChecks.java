@@ -9,9 +9,9 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.CqlSessions;
-import io.lockstep.settlement.cql.Keyspaces;
+import io.lockstep.settlement.cql.DdlRunner;
+import io.lockstep.settlement.cql.KeyspaceProvisioner;
 import io.lockstep.settlement.cql.PagedRows;
-import io.lockstep.settlement.cql.SchemaChanges;
 
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class CqlChecks
     private final String runId;
     private final CheckReport report;
     private CqlSession session;
-    private SchemaChanges changes;
+    private DdlRunner changes;
 
     CqlChecks(final SettlementConfiguration configuration, final String runId, final CheckReport report)
     {
@@ -73,7 +73,7 @@ final class CqlChecks
     private String connect()
     {
         session = CqlSessions.open(configuration);
-        changes = new SchemaChanges(session);
+        changes = new DdlRunner(session);
         return "protocol " + session.getContext().getProtocolVersion();
     }
 
@@ -193,7 +193,7 @@ final class CqlChecks
     private void bridgeKeyspace(final ScratchTables scratch)
     {
         final String keyspace = configuration.cqlKeyspace();
-        final Keyspaces keyspaces = new Keyspaces(session, changes, configuration);
+        final KeyspaceProvisioner keyspaces = new KeyspaceProvisioner(session, changes, configuration);
         final boolean exists = keyspaces.exists(keyspace);
         report.check("cql replication", () ->
         {

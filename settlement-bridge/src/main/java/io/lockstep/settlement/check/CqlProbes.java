@@ -12,7 +12,7 @@ import io.lockstep.settlement.RecordKind;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.PagedRows;
-import io.lockstep.settlement.cql.RetentionLimit;
+import io.lockstep.settlement.cql.RetentionValidator;
 import io.lockstep.settlement.cql.RowMapper;
 import io.lockstep.settlement.cql.TableDefinition;
 
@@ -175,7 +175,7 @@ final class CqlProbes
 
     String retention()
     {
-        RetentionLimit.require(session, scratch.name("schema_version"), configuration);
+        RetentionValidator.require(session, scratch.name("schema_version"), configuration);
         final String table = scratch.name("fees");
         final long ttlSeconds = Math.max(TimeUnit.DAYS.toSeconds(1),
             Arrays.stream(RecordKind.values()).mapToLong(configuration::cqlRetentionSeconds).max().orElse(0));

@@ -4,8 +4,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.CqlSchema;
-import io.lockstep.settlement.cql.Keyspaces;
-import io.lockstep.settlement.cql.SchemaChanges;
+import io.lockstep.settlement.cql.DdlRunner;
+import io.lockstep.settlement.cql.KeyspaceProvisioner;
 import io.lockstep.settlement.cql.TableDefinition;
 
 import java.util.ArrayDeque;
@@ -21,8 +21,8 @@ import java.util.Set;
 final class ScratchTables
 {
     private final SettlementConfiguration configuration;
-    private final SchemaChanges changes;
-    private final Keyspaces keyspaces;
+    private final DdlRunner changes;
+    private final KeyspaceProvisioner keyspaces;
     private final String runName;
     private final Deque<String> drops = new ArrayDeque<>();
     private String keyspace;
@@ -31,13 +31,13 @@ final class ScratchTables
 
     ScratchTables(
         final CqlSession session,
-        final SchemaChanges changes,
+        final DdlRunner changes,
         final SettlementConfiguration configuration,
         final String runId)
     {
         this.configuration = configuration;
         this.changes = changes;
-        this.keyspaces = new Keyspaces(session, changes, configuration);
+        this.keyspaces = new KeyspaceProvisioner(session, changes, configuration);
         this.runName = "lockstep_check_" + runId;
     }
 

@@ -20,23 +20,23 @@ final class BacklogRows
 {
     private final EventView view = new EventView();
     private final Set<TableGroup> groups = EnumSet.complementOf(EnumSet.of(TableGroup.TRADES));
-    private final List<HistoryCoverage> coverages = new ArrayList<>();
+    private final List<CoverageTracker> coverages = new ArrayList<>();
     private final KeyRange range;
     private final RowStatements statements;
     private final RowMapper mapper;
-    private final HistoryCoverage sums;
+    private final CoverageTracker sums;
 
     BacklogRows(
         final SettlementConfiguration configuration,
         final KeyRange range,
         final RowStatements statements,
-        final StoredRows store)
+        final RowReader store)
     {
         groups.removeAll(configuration.cqlOmittedGroups());
         this.range = range;
         this.statements = statements;
         this.mapper = new RowMapper(System::currentTimeMillis, store, range, groups);
-        this.sums = new HistoryCoverage(HistoryCoverage.SUMS, range);
+        this.sums = new CoverageTracker(CoverageTracker.SUMS, range);
     }
 
     /**
@@ -47,21 +47,21 @@ final class BacklogRows
     List<Statement<?>> open(final StoreProgress progress, final long eventSeq)
     {
         final List<Statement<?>> records = new ArrayList<>();
-        open(new HistoryCoverage(HistoryCoverage.HISTORY, range), TableGroup.HISTORY, progress, eventSeq, records);
+        open(new CoverageTracker(CoverageTracker.HISTORY, range), TableGroup.HISTORY, progress, eventSeq, records);
         open(sums, TableGroup.STATISTICS, progress, eventSeq, records);
-        if (!groups.contains(TableGroup.HISTORY) || !progress.coverage(HistoryCoverage.ORDERS).isEmpty())
+        if (!groups.contains(TableGroup.HISTORY) || !progress.coverage(CoverageTracker.ORDERS).isEmpty())
         {
-            open(new HistoryCoverage(HistoryCoverage.ORDERS, range), TableGroup.HISTORY, progress, eventSeq, records);
+            open(new CoverageTracker(CoverageTracker.ORDERS, range), TableGroup.HISTORY, progress, eventSeq, records);
         }
-        if (!groups.contains(TableGroup.LEDGER) || !progress.coverage(HistoryCoverage.LEDGER).isEmpty())
+        if (!groups.contains(TableGroup.LEDGER) || !progress.coverage(CoverageTracker.LEDGER).isEmpty())
         {
-            open(new HistoryCoverage(HistoryCoverage.LEDGER, range), TableGroup.LEDGER, progress, eventSeq, records);
+            open(new CoverageTracker(CoverageTracker.LEDGER, range), TableGroup.LEDGER, progress, eventSeq, records);
         }
         return records;
     }
 
     private void open(
-        final HistoryCoverage coverage,
+        final CoverageTracker coverage,
         final TableGroup group,
         final StoreProgress progress,
         final long eventSeq,
@@ -85,7 +85,7 @@ final class BacklogRows
     List<Row> commonCoverage(final StoreProgress progress)
     {
         final List<Row> rows = new ArrayList<>();
-        for (final HistoryCoverage coverage : coverages)
+        for (final CoverageTracker coverage : coverages)
         {
             final Row row = progress.commonCoverage(coverage.id());
             if (null != row)
@@ -93,7 +93,7 @@ final class BacklogRows
                 rows.add(row);
             }
             // A shard that never omitted orders or ledger has no row for them; the common row then does not advance.
-            else if (List.of(HistoryCoverage.HISTORY, HistoryCoverage.SUMS).contains(coverage.id()))
+            else if (List.of(CoverageTracker.HISTORY, CoverageTracker.SUMS).contains(coverage.id()))
             {
                 return null;
             }

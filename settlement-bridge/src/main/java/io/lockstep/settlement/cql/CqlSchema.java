@@ -84,7 +84,7 @@ public final class CqlSchema
     static void apply(final CqlSession session, final SettlementConfiguration configuration)
     {
         final String keyspace = configuration.cqlKeyspace();
-        try (SchemaChanges changes = new SchemaChanges(session))
+        try (DdlRunner changes = new DdlRunner(session))
         {
             final String versionTable = createVersionTable(session, changes, configuration);
             final Map<String, Integer> versions = versions(session, keyspace);
@@ -93,7 +93,7 @@ public final class CqlSchema
                 throw new IllegalStateException("a rebuild is dropping the tables of keyspace " + keyspace);
             }
             requireOwn(versions.getOrDefault(CqlSink.MAIN, VERSION), keyspace);
-            RetentionLimit.require(session, versionTable, configuration);
+            RetentionValidator.require(session, versionTable, configuration);
             complete(session, changes, keyspace, tables(configuration));
             if (!versions.containsKey(CqlSink.MAIN))
             {
@@ -108,10 +108,10 @@ public final class CqlSchema
 
     /** Creates schema_version, and the keyspace if it is missing. Returns the table's qualified name. */
     static String createVersionTable(
-        final CqlSession session, final SchemaChanges changes, final SettlementConfiguration configuration)
+        final CqlSession session, final DdlRunner changes, final SettlementConfiguration configuration)
     {
         final String keyspace = configuration.cqlKeyspace();
-        final Keyspaces keyspaces = new Keyspaces(session, changes, configuration);
+        final KeyspaceProvisioner keyspaces = new KeyspaceProvisioner(session, changes, configuration);
         if (!keyspaces.exists(keyspace))
         {
             changes.awaitAgreement();
@@ -132,7 +132,7 @@ public final class CqlSchema
 
     private static void complete(
         final CqlSession session,
-        final SchemaChanges changes,
+        final DdlRunner changes,
         final String keyspace,
         final List<TableDefinition> tables)
     {
@@ -167,7 +167,7 @@ public final class CqlSchema
     /** ScyllaDB has no ADD IF NOT EXISTS. If two bridges race, the loser fails and reopens its sink. */
     private static void addColumns(
         final CqlSession session,
-        final SchemaChanges changes,
+        final DdlRunner changes,
         final String keyspace,
         final TableDefinition table,
         final Set<String> present)
@@ -218,9 +218,9 @@ public final class CqlSchema
     static void dropTables(final CqlSession session, final SettlementConfiguration configuration)
     {
         final String keyspace = configuration.cqlKeyspace();
-        try (SchemaChanges changes = new SchemaChanges(session))
+        try (DdlRunner changes = new DdlRunner(session))
         {
-            if (!new Keyspaces(session, changes, configuration).exists(keyspace))
+            if (!new KeyspaceProvisioner(session, changes, configuration).exists(keyspace))
             {
                 return;
             }

@@ -72,10 +72,10 @@ public final class CqlSink implements EventSink
     private BacklogRows backlogRows;
     private EventBacklog backlog;
     private BacklogWriter writer;
-    private NodeWatch nodes;
+    private NodeRestartDetector nodes;
     private String otherWriter;
     private boolean hasChain;
-    private SyncedPosition synced;
+    private SyncedPositionTracker synced;
     private volatile SinkPosition held;
     private volatile Listener listener;
 
@@ -121,7 +121,7 @@ public final class CqlSink implements EventSink
         session = CqlSessions.open(configuration);
         CqlSchema.apply(session, configuration);
         statements = new RowStatements(session, configuration);
-        return takeTurn();
+        return tryAcquireLease();
     }
 
     @Override
@@ -131,15 +131,15 @@ public final class CqlSink implements EventSink
     }
 
     @Override
-    public SinkPosition takeTurn()
+    public SinkPosition tryAcquireLease()
     {
         closeWriter();
         // Start watching before the position is read, or a node crash in between would go undetected.
-        nodes = new NodeWatch(session);
-        otherWriter = fence.take(new SessionWriterRows(session, configuration.cqlKeyspace()));
+        nodes = new NodeRestartDetector(session);
+        otherWriter = fence.take(new CqlLeaseTable(session, configuration.cqlKeyspace()));
         runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::isUnchanged);
         final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
-        synced = new SyncedPosition(
+        synced = new SyncedPositionTracker(
             progress.onDisk(), SYNC_PERIODS * TimeUnit.MILLISECONDS.toNanos(configuration.cqlSyncPeriodMs()));
         held = progress.acknowledged(nodes.name());
         hasChain = 0 != held.chainId();
@@ -153,7 +153,7 @@ public final class CqlSink implements EventSink
 
     private void startWriter(final StoreProgress progress)
     {
-        final StoredRows store = new SessionRows(session, configuration.cqlKeyspace());
+        final RowReader store = new CqlRowReader(session, configuration.cqlKeyspace());
         backlog = new EventBacklog(
             MAX_BACKLOG_BYTES / range.count(), configuration.batchMaxEvents(),
             TimeUnit.MILLISECONDS.toNanos(configuration.cqlBatchIntervalMs()));

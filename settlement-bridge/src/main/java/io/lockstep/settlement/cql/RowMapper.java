@@ -65,16 +65,16 @@ public final class RowMapper
     private final ReferenceRows reference;
     private final HistoryRows history;
     private final OrderRows orders;
-    private final Sums sums;
+    private final RowAggregator sums;
     private final StatisticsRows statistics;
-    private final MoneyStates moneyStates;
+    private final DepositWithdrawalRows moneyStates;
     private final TradeRows trades;
     private final Set<TableGroup> groups;
     private final boolean hasStatistics;
 
     public RowMapper()
     {
-        this(System::currentTimeMillis, StoredRows.NONE, KeyRange.ALL);
+        this(System::currentTimeMillis, RowReader.NONE, KeyRange.ALL);
     }
 
     /**
@@ -82,14 +82,14 @@ public final class RowMapper
      * @param store supplies existing rows.
      * @param range the shard whose rows are produced.
      */
-    RowMapper(final LongSupplier wallClockMs, final StoredRows store, final KeyRange range)
+    RowMapper(final LongSupplier wallClockMs, final RowReader store, final KeyRange range)
     {
         this(wallClockMs, store, range, EnumSet.allOf(TableGroup.class));
     }
 
     /** Produces only the rows of the given table groups. */
     RowMapper(
-        final LongSupplier wallClockMs, final StoredRows store, final KeyRange range, final Set<TableGroup> groups)
+        final LongSupplier wallClockMs, final RowReader store, final KeyRange range, final Set<TableGroup> groups)
     {
         this.groups = groups;
         hasStatistics = groups.contains(TableGroup.STATISTICS);
@@ -99,9 +99,9 @@ public final class RowMapper
         reference = new ReferenceRows(rows);
         history = new HistoryRows(rows);
         orders = new OrderRows(rows, history);
-        sums = new Sums(store, range);
+        sums = new RowAggregator(store, range);
         statistics = new StatisticsRows(rows, sums);
-        moneyStates = new MoneyStates(rows, store, range);
+        moneyStates = new DepositWithdrawalRows(rows, store, range);
     }
 
     /**
@@ -142,7 +142,7 @@ public final class RowMapper
      * Returns a settlement_progress row.
      *
      * @param position up to which all rows are written.
-     * @param nodes the {@link NodeWatch#name()} under which they were written.
+     * @param nodes the {@link NodeRestartDetector#name()} under which they were written.
      * @param now for operators only.
      */
     public static Row progress(final String id, final SinkPosition position, final String nodes, final Instant now)

@@ -169,7 +169,7 @@ final class RowStatements
         {
             case "bigint" -> TypeCodecs.BIGINT.encodePrimitive((Long)value, ProtocolVersion.DEFAULT);
             case "int" -> TypeCodecs.INT.encodePrimitive((Integer)value, ProtocolVersion.DEFAULT);
-            case "varint" -> TypeCodecs.VARINT.encode(Sums.big(value), ProtocolVersion.DEFAULT);
+            case "varint" -> TypeCodecs.VARINT.encode(RowAggregator.big(value), ProtocolVersion.DEFAULT);
             case "text" -> TypeCodecs.TEXT.encode((String)value, ProtocolVersion.DEFAULT);
             case "timestamp" -> TypeCodecs.TIMESTAMP.encode((Instant)value, ProtocolVersion.DEFAULT);
             case "boolean" -> TypeCodecs.BOOLEAN.encodePrimitive((Boolean)value, ProtocolVersion.DEFAULT);

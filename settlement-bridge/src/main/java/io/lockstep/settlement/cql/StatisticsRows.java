@@ -14,7 +14,7 @@ final class StatisticsRows
     private static final int MONTH_OF_DATE = 100;
 
     private final RowBatch batch;
-    private final Sums sums;
+    private final RowAggregator sums;
 
     /** Candle intervals. Each candle starts at a multiple of its length since the epoch. */
     private enum Length
@@ -44,7 +44,7 @@ final class StatisticsRows
         }
     }
 
-    StatisticsRows(final RowBatch batch, final Sums sums)
+    StatisticsRows(final RowBatch batch, final RowAggregator sums)
     {
         this.batch = batch;
         this.sums = sums;

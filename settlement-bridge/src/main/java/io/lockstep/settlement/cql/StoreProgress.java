@@ -57,7 +57,7 @@ final class StoreProgress
      * Returns the position from which this shard resumes, using its own row or the common one. That is the acknowledged
      * position if no node has restarted since it was written, and otherwise the fsynced position.
      *
-     * @param nodes the current {@link NodeWatch#name()}.
+     * @param nodes the current {@link NodeRestartDetector#name()}.
      */
     SinkPosition acknowledged(final String nodes)
     {
@@ -104,7 +104,7 @@ final class StoreProgress
 
     /**
      * Returns the lowest position of all shards, or null unless it is ahead of the common row and was written under the
-     * current {@link NodeWatch#name()}.
+     * current {@link NodeRestartDetector#name()}.
      */
     SinkPosition common(final String id, final String nodes)
     {
@@ -120,7 +120,7 @@ final class StoreProgress
     {
         final List<Row> parts = parts(coverage, id);
         final Row latest = parts.stream().max(Comparator.comparingLong((row) -> row.getLong("since_seq"))).orElse(null);
-        return null == latest || latest.isNull("since_at") ? null : HistoryCoverage.row(
+        return null == latest || latest.isNull("since_at") ? null : CoverageTracker.row(
             id, latest.getLong("since_seq"), latest.getInstant("since_at"),
             parts.stream().mapToLong((row) -> row.getLong("event_seq")).min().orElseThrow());
     }

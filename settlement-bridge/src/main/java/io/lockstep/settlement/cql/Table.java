@@ -92,7 +92,7 @@ public enum Table
         "amount:bigint transfer_id:text created_at:timestamp ended_seq:bigint ended_at:timestamp"),
     /** One row per withdrawal hold. */
     WITHDRAWAL_HOLDS(2, 3, "user_id:bigint transfer_id:text event_seq:bigint month:int"),
-    /** One mutable coverage row per table group; see {@link HistoryCoverage}. */
+    /** One mutable coverage row per table group; see {@link CoverageTracker}. */
     HISTORY_PROGRESS(1, 1, "id:text since_seq:bigint since_at:timestamp event_seq:bigint"),
     /** One row per trailing stop. */
     TRAILING_STOPS(1, 1, "order_id:bigint user_id:bigint instrument_id:int trailing_delta:int from_price:bigint " +

@@ -2,7 +2,7 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
-import io.lockstep.settlement.cql.WriterRows.Writer;
+import io.lockstep.settlement.cql.LeaseTable.Writer;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -34,7 +34,7 @@ final class WriterFence
     private final boolean isShared;
     private final boolean isOwn;
     private final LongSupplier nanoClock;
-    private WriterRows rows;
+    private LeaseTable rows;
     private long epoch;
     private boolean isHeld;
     private long renewedNs;
@@ -61,7 +61,7 @@ final class WriterFence
      * @param newRows used for all later calls.
      * @return the other holder's name, or null if this bridge now holds the lease.
      */
-    synchronized String take(final WriterRows newRows)
+    synchronized String take(final LeaseTable newRows)
     {
         rows = newRows;
         isHeld = false;
@@ -70,7 +70,7 @@ final class WriterFence
         {
             final Writer current = rows.read(id);
             final boolean isFree = current.isNobody();
-            if (!owner.equals(current.owner()) && !(isFree && isOwn) && !hasRunOut(current.epoch()))
+            if (!owner.equals(current.owner()) && !(isFree && isOwn) && !hasExpired(current.epoch()))
             {
                 ask();
                 return isFree ? NOBODY : current.owner();
@@ -98,7 +98,7 @@ final class WriterFence
         }
     }
 
-    private boolean hasRunOut(final long currentEpoch)
+    private boolean hasExpired(final long currentEpoch)
     {
         final long nowNs = nanoClock.getAsLong();
         if (currentEpoch != seenEpoch)

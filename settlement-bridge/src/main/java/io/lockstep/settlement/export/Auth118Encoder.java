@@ -37,10 +37,10 @@ final class Auth118Encoder implements OrderRecordEncoder
         NewTrailingStopDecoder.TEMPLATE_ID, NewLinkedOrdersDecoder.TEMPLATE_ID);
 
     private final ExportOptions options;
-    private final Markets markets;
+    private final MarketFormatter markets;
     private Instrument instrument;
 
-    Auth118Encoder(final ExportOptions options, final Markets markets)
+    Auth118Encoder(final ExportOptions options, final MarketFormatter markets)
     {
         this.options = options;
         this.markets = markets;
@@ -64,8 +64,8 @@ final class Auth118Encoder implements OrderRecordEncoder
         instrument = markets.instrument(order.view().instrumentId());
         final ObjectNode record = JsonNodeFactory.instance.objectNode();
         final ObjectNode id = identification(record, sequence, timeNs, Long.toString(order.view().orderId()), event);
-        id.put("DtOfRct", DayFiles.dayOf(order.view().createTimeNs()).toString());
-        id.putObject("Prty").put("TmStmp", Times.text(order.requeuedNs()));
+        id.put("DtOfRct", DailyFileWriter.dayOf(order.view().createTimeNs()).toString());
+        id.putObject("Prty").put("TmStmp", TimestampFormatter.text(order.requeuedNs()));
         validity(id, order);
 
         final ObjectNode data = parties(record, order.view().accountId());
@@ -99,7 +99,7 @@ final class Auth118Encoder implements OrderRecordEncoder
         final ObjectNode record = JsonNodeFactory.instance.objectNode();
         final ObjectNode id = identification(
             record, sequence, timeNs, "R" + reject.eventHeader().eventSeq(), OrderEvent.REJECTED);
-        id.put("DtOfRct", DayFiles.dayOf(timeNs).toString()).put("VldtyDtTm", endOfDay(timeNs));
+        id.put("DtOfRct", DailyFileWriter.dayOf(timeNs).toString()).put("VldtyDtTm", endOfDay(timeNs));
         id.putObject("VldtyPrd").putObject("Prtry").put("Id", "UNKN").put("Issr", options.mic());
         parties(record, reject.accountId());
         return record.toString();
@@ -109,8 +109,8 @@ final class Auth118Encoder implements OrderRecordEncoder
         final ObjectNode record, final long sequence, final long timeNs, final String orderId, final OrderEvent event)
     {
         final ObjectNode id = record.putObject("OrdrIdData").put("OrdrBookId", instrument.symbol())
-            .put("SeqNb", Long.toString(sequence)).put("TmStmp", Times.text(timeNs)).put("TradVn", options.mic())
-            .put("OrdrId", orderId);
+            .put("SeqNb", Long.toString(sequence)).put("TmStmp", TimestampFormatter.text(timeNs))
+            .put("TradVn", options.mic()).put("OrdrId", orderId);
         token(id.putObject("CrptAsst").putObject("DgtlTknIdr"), instrument.base().code());
         id.putObject("EvtTp").put("Cd", event.auth118);
         return id;
@@ -121,14 +121,14 @@ final class Auth118Encoder implements OrderRecordEncoder
         final TimeInForce timeInForce = order.view().timeInForce();
         final boolean isImmediate = TimeInForce.IOC == timeInForce || TimeInForce.FOK == timeInForce;
         id.putObject("VldtyPrd").put("VldtyPrdCd",
-            TimeInForce.GTD == timeInForce ? "GTSV" : OrderRecordJson.validity(timeInForce));
-        id.put("VldtyDtTm", NONE != order.view().expireTimeNs() ? Times.text(order.view().expireTimeNs()) :
+            TimeInForce.GTD == timeInForce ? "GTSV" : Auth113Encoder.validity(timeInForce));
+        id.put("VldtyDtTm", NONE != order.view().expireTimeNs() ? TimestampFormatter.text(order.view().expireTimeNs()) :
             isImmediate && order.isActivated() ? endOfDay(order.priorityNs()) : NEVER);
     }
 
     private static String endOfDay(final long timeNs)
     {
-        return DayFiles.dayOf(timeNs) + "T23:59:59.999999Z";
+        return DailyFileWriter.dayOf(timeNs) + "T23:59:59.999999Z";
     }
 
     private static ObjectNode parties(final ObjectNode record, final long accountId)
@@ -146,9 +146,9 @@ final class Auth118Encoder implements OrderRecordEncoder
         if (NONE == order.view().quantity())
         {
             amount(data.putObject("InitlQty"), instrument.quote().code(),
-                Markets.quoteAmount(instrument, order.view().quoteQuantity()));
+                MarketFormatter.quoteAmount(instrument, order.view().quoteQuantity()));
             amount(data.putObject("RmngQty"), instrument.quote().code(),
-                Markets.quoteAmount(instrument, order.view().quoteQuantity() - order.view().cumQuoteAmount()));
+                MarketFormatter.quoteAmount(instrument, order.view().quoteQuantity() - order.view().cumQuoteAmount()));
         }
         else
         {
@@ -169,13 +169,13 @@ final class Auth118Encoder implements OrderRecordEncoder
         else
         {
             amount(parent.putObject(name).putObject("DgtlTknPric"), instrument.quote().code(),
-                Markets.price(instrument, price));
+                MarketFormatter.price(instrument, price));
         }
     }
 
     private void quantity(final ObjectNode parent, final String name, final long quantity)
     {
-        amount(parent.putObject(name), instrument.base().code(), Markets.quantity(instrument, quantity));
+        amount(parent.putObject(name), instrument.base().code(), MarketFormatter.quantity(instrument, quantity));
     }
 
     private void amount(final ObjectNode parent, final String asset, final String units)

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 
 /** Exports the records of a range of days, one file per day. Single-threaded. */
-final class DayExport implements EventHistory.Reader, AutoCloseable
+final class DayExport implements EventReplayer.Reader, AutoCloseable
 {
     /** The kinds of export. */
     enum Kind
@@ -32,12 +32,12 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
         }
     }
 
-    private final DayRecords records;
-    private final DayFiles files;
+    private final RecordMapper records;
+    private final DailyFileWriter files;
     private final LocalDate from;
     private final LocalDate to;
     private final long lastSeq;
-    private DayFiles.Place last = new DayFiles.Place(0, 0, 0);
+    private DailyFileWriter.Place last = new DailyFileWriter.Place(0, 0, 0);
     private LocalDate today = LocalDate.MIN;
 
     /**
@@ -55,12 +55,12 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
     {
         this.records = switch (kind)
         {
-            case TRADES -> new TradeRecords();
-            case ORDER_RECORDS -> new OrderRecords((markets) -> new OrderRecordJson(options, markets));
-            case ORDER_BOOK -> new OrderRecords((markets) -> new Auth118Encoder(options, markets));
-            case CHANGES -> new ChangeRecords();
+            case TRADES -> new TradeRecordMapper();
+            case ORDER_RECORDS -> new OrderRecordMapper((markets) -> new Auth113Encoder(options, markets));
+            case ORDER_BOOK -> new OrderRecordMapper((markets) -> new Auth118Encoder(options, markets));
+            case CHANGES -> new AuditRecordMapper();
         };
-        this.files = new DayFiles(directory, kind, options);
+        this.files = new DailyFileWriter(directory, kind, options);
         this.from = from;
         this.to = to;
         this.lastSeq = lastSeq;
@@ -72,7 +72,7 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
         try
         {
             final long timeNs = event.view().requireKnown().header().clusterTimeNs();
-            final LocalDate day = DayFiles.dayOf(timeNs);
+            final LocalDate day = DailyFileWriter.dayOf(timeNs);
             if (day.isAfter(today))
             {
                 final LocalDate before = today;
@@ -92,7 +92,7 @@ final class DayExport implements EventHistory.Reader, AutoCloseable
             {
             } : this::write);
             final long eventSeq = event.view().header().eventSeq();
-            last = new DayFiles.Place(GenesisRecordedDecoder.TEMPLATE_ID == event.view().templateId() ?
+            last = new DailyFileWriter.Place(GenesisRecordedDecoder.TEMPLATE_ID == event.view().templateId() ?
                 event.view().genesis().chainId() : last.chainId(), eventSeq, event.chainHash());
             return eventSeq < lastSeq;
         }

@@ -123,7 +123,7 @@ public final class ExportTool
         final long lastSeq) throws Exception
     {
         try (DayExport export = new DayExport(kind, directory, options, from, to, lastSeq);
-            EventHistory history = new EventHistory(configuration))
+            EventReplayer history = new EventReplayer(configuration))
         {
             history.read(export);
             export.finish(LocalDate.now(ZoneOffset.UTC));

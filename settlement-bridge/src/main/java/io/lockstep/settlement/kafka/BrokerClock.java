@@ -56,7 +56,8 @@ public final class BrokerClock
      * only if no renewal arrives.
      */
     public void synchronise(
-        final TopicPartition lease, final TopicTails tails, final Producer<byte[], byte[]> producer) throws Exception
+        final TopicPartition lease, final TopicTailReader tails, final Producer<byte[], byte[]> producer)
+        throws Exception
     {
         final long end = tails.endOffset(lease);
         final ConsumerRecord<byte[], byte[]> last = tails.last(lease, end);

@@ -67,7 +67,7 @@ public final class BrokerProbes implements AutoCloseable
     private final String group;
     private final String prefix;
     private final TopicProvisioner scratch;
-    private final TopicTails tails;
+    private final TopicTailReader tails;
     private final KafkaProducer<byte[], byte[]> producer;
     private final BrokerClock clock = new BrokerClock();
     private boolean hasGroup;
@@ -83,7 +83,7 @@ public final class BrokerProbes implements AutoCloseable
         group = PREFIX + runId;
         prefix = group + '.';
         scratch = new TopicProvisioner(admin, configuration, prefix);
-        tails = new TopicTails(configuration);
+        tails = new TopicTailReader(configuration);
         producer = new KafkaProducer<>(KafkaSink.producerSettings(configuration));
     }
 
@@ -240,8 +240,8 @@ public final class BrokerProbes implements AutoCloseable
     public String writeAndResume() throws Exception
     {
         final List<TopicPartition> partitions =
-            WrittenRecords.PARTITIONS.stream().map((it) -> partition(it.topic(), it.partition())).toList();
-        final AckedSends sends = new AckedSends(producer, new SinkStatus());
+            TopicResumeState.PARTITIONS.stream().map((it) -> partition(it.topic(), it.partition())).toList();
+        final AckTrackingProducer sends = new AckTrackingProducer(producer, new SinkStatus());
         final long firstMs = clock.nowMs();
         for (final TopicPartition partition : partitions)
         {
@@ -250,7 +250,7 @@ public final class BrokerProbes implements AutoCloseable
             sends.send(LongStream.range(0, RECORDS).mapToObj((seq) -> numbered(partition, timestampMs, seq)).toList());
         }
         sends.await();
-        final Map<TopicPartition, Long> ends = new SettledEnds(admin, tails, clock).await(partitions, SILENT);
+        final Map<TopicPartition, Long> ends = new EndOffsetResolver(admin, tails, clock).await(partitions, SILENT);
         for (final TopicPartition partition : partitions)
         {
             final List<Long> found = new ArrayList<>();

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  * A batch is written to reference.data and balance.events first, and to engine.outputs only after those are
  * acknowledged. So the last record of engine.outputs is the sink's position, and records that the other topics hold
  * beyond it are not written again. Within a session, the idempotent producer prevents loss, duplicates and reordering.
- * A new session fences earlier ones with the {@link WriterLease}, and resumes from the {@link SettledEnds} of the
+ * A new session fences earlier ones with the {@link WriterLease}, and resumes from the {@link EndOffsetResolver} of the
  * partitions. Single-threaded.
  */
 public final class KafkaSink implements EventSink
@@ -58,7 +58,7 @@ public final class KafkaSink implements EventSink
     /** A send that blocks longer on metadata or buffer memory fails, and the sink is reopened. */
     private static final int MAX_BLOCK_MS = 5_000;
     /** Events per chunk of a batch: small enough to pipeline chunks, large enough for efficient requests. */
-    private static final int PART_EVENTS = 500;
+    private static final int CHUNK_EVENTS = 500;
     /** Without a linger the first record is sent alone, and a chunk takes several requests instead of one. */
     private static final int LINGER_MS = 1;
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
@@ -79,9 +79,9 @@ public final class KafkaSink implements EventSink
     private long timestampMs;
     private long endSeenNs;
     /** Null until this session holds the lease. */
-    private WrittenRecords written;
-    private TopicTails tails;
-    private AckedSends sends;
+    private TopicResumeState written;
+    private TopicTailReader tails;
+    private AckTrackingProducer sends;
     private String otherWriter;
     private SinkPosition held;
     /** A pending halt, to be thrown when the sink is next opened; or null. */
@@ -135,9 +135,9 @@ public final class KafkaSink implements EventSink
         {
             new TopicProvisioner(admin, configuration).ensure();
         }
-        tails = new TopicTails(configuration);
-        sends = new AckedSends(new KafkaProducer<>(producerSettings(configuration)), status);
-        return takeTurn();
+        tails = new TopicTailReader(configuration);
+        sends = new AckTrackingProducer(new KafkaProducer<>(producerSettings(configuration)), status);
+        return tryAcquireLease();
     }
 
     /** @param topics space-separated names, or empty for all topics that are derived from events. */
@@ -160,7 +160,7 @@ public final class KafkaSink implements EventSink
     }
 
     @Override
-    public SinkPosition takeTurn() throws Exception
+    public SinkPosition tryAcquireLease() throws Exception
     {
         if (null != halt)
         {
@@ -178,9 +178,9 @@ public final class KafkaSink implements EventSink
         final Map<TopicPartition, Long> ends;
         try (Admin admin = KafkaClients.admin(configuration))
         {
-            ends = new SettledEnds(admin, tails, lease.clock()).await(WrittenRecords.PARTITIONS, this::onWait);
+            ends = new EndOffsetResolver(admin, tails, lease.clock()).await(TopicResumeState.PARTITIONS, this::onWait);
         }
-        written = new WrittenRecords(tails, ends, referenceData);
+        written = new TopicResumeState(tails, ends, referenceData);
         ends.forEach(sends::expect);
         endSeenNs = System.nanoTime();
         held = written.start();
@@ -224,7 +224,7 @@ public final class KafkaSink implements EventSink
     {
         try
         {
-            writeParts(batch);
+            writeChunks(batch);
         }
         catch (final SinkHaltedException ex)
         {
@@ -235,17 +235,18 @@ public final class KafkaSink implements EventSink
         held = SinkPosition.after(batch.get(batch.size() - 1));
     }
 
-    private void writeParts(final List<SettlementEvent> batch) throws Exception
+    private void writeChunks(final List<SettlementEvent> batch) throws Exception
     {
         chainIdText = RecordHeaders.unsignedText(batch.get(0).chainId());
-        AckedSends.Group balances = sendBalances(part(batch, 0));
-        for (int begin = 0; begin < batch.size(); begin += PART_EVENTS)
+        AckTrackingProducer.Group balances = sendBalances(chunk(batch, 0));
+        for (int begin = 0; begin < batch.size(); begin += CHUNK_EVENTS)
         {
-            final int next = begin + PART_EVENTS;
-            final AckedSends.Group nextBalances = next < batch.size() ? sendBalances(part(batch, next)) : balances;
+            final int next = begin + CHUNK_EVENTS;
+            final AckTrackingProducer.Group nextBalances =
+                next < batch.size() ? sendBalances(chunk(batch, next)) : balances;
             sends.await(balances);
             failPoints.accept(FailPoint.BALANCES_DURABLE);
-            sendOutputs(part(batch, begin));
+            sendOutputs(chunk(batch, begin));
             balances = nextBalances;
         }
         awaitAll();
@@ -259,12 +260,12 @@ public final class KafkaSink implements EventSink
         endSeenNs = System.nanoTime();
     }
 
-    private static List<SettlementEvent> part(final List<SettlementEvent> batch, final int begin)
+    private static List<SettlementEvent> chunk(final List<SettlementEvent> batch, final int begin)
     {
-        return batch.subList(begin, Math.min(begin + PART_EVENTS, batch.size()));
+        return batch.subList(begin, Math.min(begin + CHUNK_EVENTS, batch.size()));
     }
 
-    private AckedSends.Group sendBalances(final List<SettlementEvent> events) throws Exception
+    private AckTrackingProducer.Group sendBalances(final List<SettlementEvent> events) throws Exception
     {
         records.clear();
         timestampMs = lease.stamp();
@@ -277,7 +278,7 @@ public final class KafkaSink implements EventSink
             }
             LedgerLegs.forEach(view, this::addBalanceRecord);
         }
-        final AckedSends.Group sent = sends.send(records);
+        final AckTrackingProducer.Group sent = sends.send(records);
         failPoints.accept(FailPoint.BALANCES_SENT);
         return sent;
     }
@@ -314,20 +315,20 @@ public final class KafkaSink implements EventSink
         if (null == otherWriter)
         {
             lease.renew();
-            requireWhatWasWritten();
+            requireNotTruncated();
         }
         return held;
     }
 
     /** Detects that engine.outputs was truncated while the exchange is idle. Otherwise only the next event would. */
-    private void requireWhatWasWritten()
+    private void requireNotTruncated()
     {
         if (System.nanoTime() - endSeenNs < END_INTERVAL_NS)
         {
             return;
         }
         endSeenNs = System.nanoTime();
-        try (TopicTails reader = new TopicTails(configuration))
+        try (TopicTailReader reader = new TopicTailReader(configuration))
         {
             final long end = reader.endOffset(OUTPUTS);
             if (end < sends.expected(OUTPUTS))
@@ -373,7 +374,7 @@ public final class KafkaSink implements EventSink
     private void addBalanceRecord(final LedgerLeg leg)
     {
         final byte[] key = key(leg.accountId());
-        final int partition = WrittenRecords.partition(key);
+        final int partition = TopicResumeState.partition(key);
         if (written.hasLeg(partition, leg.eventSeq(), leg.leg()))
         {
             return;

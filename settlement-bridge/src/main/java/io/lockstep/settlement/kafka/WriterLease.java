@@ -97,7 +97,7 @@ final class WriterLease
      * @param newProducer used for all later lease records.
      * @return the other holder's name, or null if this bridge now holds the lease.
      */
-    String take(final TopicTails tails, final Producer<byte[], byte[]> newProducer) throws Exception
+    String take(final TopicTailReader tails, final Producer<byte[], byte[]> newProducer) throws Exception
     {
         producer = newProducer;
         isHeld = false;
@@ -113,7 +113,7 @@ final class WriterLease
             });
             if (null != last[0] && last[0].isHeld())
             {
-                if (!owner.equals(last[0].owner()) && !hasRunOut(last[0].offset()))
+                if (!owner.equals(last[0].owner()) && !hasExpired(last[0].offset()))
                 {
                     return last[0].owner();
                 }
@@ -140,7 +140,7 @@ final class WriterLease
         inFlight.clear();
     }
 
-    private boolean hasRunOut(final long offset)
+    private boolean hasExpired(final long offset)
     {
         if (offset != seenOffset)
         {

@@ -69,7 +69,7 @@ record BalanceProof(long accountId, List<AssetProof> assets, Liabilities liabili
         try
         {
             final SumTree.Node root = SumTree.climb(new SumTree.Node(
-                part.amount, Digest.part(part.salt, accountId, asset.assetId, index, part.amount)), part.path);
+                part.amount, MerkleHasher.part(part.salt, accountId, asset.assetId, index, part.amount)), part.path);
             if (root.sum() != total.total() || !Arrays.equals(root.hash(), total.treeHash()))
             {
                 throw new IllegalArgumentException(name + " is not included in the published liabilities");

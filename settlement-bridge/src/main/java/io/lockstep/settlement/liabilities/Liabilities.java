@@ -30,6 +30,6 @@ record Liabilities(
     /** Returns the hexadecimal hash that commits to the whole statement. */
     String root()
     {
-        return HexFormat.of().formatHex(Digest.root(this));
+        return HexFormat.of().formatHex(MerkleHasher.root(this));
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.Function;
 /** The Merkle sum trees of all assets, from which the published statement and the inclusion proofs are derived. */
 final class LiabilityProof
 {
-    private final BalanceParts parts;
+    private final BalanceSplitter parts;
     private final Map<Integer, Long2LongHashMap> balances;
     private final Map<Integer, SumTree> trees = new TreeMap<>();
     private final Liabilities liabilities;
@@ -26,14 +26,14 @@ final class LiabilityProof
         final Map<Integer, Long2LongHashMap> balances,
         final Function<Map<Integer, SumTree>, Liabilities> publish)
     {
-        this.parts = new BalanceParts(secret);
+        this.parts = new BalanceSplitter(secret);
         this.balances = balances;
         balances.forEach((assetId, byAccount) ->
         {
-            final List<SumTree.Node> leaves = new ArrayList<>(byAccount.size() * BalanceParts.COUNT);
+            final List<SumTree.Node> leaves = new ArrayList<>(byAccount.size() * BalanceSplitter.COUNT);
             byAccount.forEachLong((accountId, balance) ->
             {
-                for (final BalanceParts.Part part : parts.of(accountId, assetId, balance))
+                for (final BalanceSplitter.Part part : parts.of(accountId, assetId, balance))
                 {
                     leaves.add(new SumTree.Node(part.amount(), part.hash()));
                 }
@@ -61,7 +61,7 @@ final class LiabilityProof
             if (0 != balance)
             {
                 final List<BalanceProof.PartProof> own = new ArrayList<>();
-                for (final BalanceParts.Part part : parts.of(accountId, assetId, balance))
+                for (final BalanceSplitter.Part part : parts.of(accountId, assetId, balance))
                 {
                     own.add(new BalanceProof.PartProof(part.amount(), part.salt(), tree.path(part.hash())));
                 }

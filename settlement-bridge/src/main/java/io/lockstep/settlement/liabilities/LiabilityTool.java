@@ -2,7 +2,7 @@ package io.lockstep.settlement.liabilities;
 
 import io.lockstep.settlement.ConfigurationException;
 import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.export.EventHistory;
+import io.lockstep.settlement.export.EventReplayer;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -88,8 +88,8 @@ public final class LiabilityTool
     private static void prove(final SettlementConfiguration configuration, final Path directory, final long lastSeq)
         throws Exception
     {
-        final BalanceBook book = new BalanceBook();
-        try (EventHistory history = new EventHistory(configuration))
+        final BalanceTracker book = new BalanceTracker();
+        try (EventReplayer history = new EventReplayer(configuration))
         {
             history.read((event, endPosition) ->
             {
@@ -105,9 +105,9 @@ public final class LiabilityTool
         publish(book, directory);
     }
 
-    static void publish(final BalanceBook book, final Path directory) throws IOException
+    static void publish(final BalanceTracker book, final Path directory) throws IOException
     {
-        final byte[] secret = new byte[Digest.LENGTH];
+        final byte[] secret = new byte[MerkleHasher.LENGTH];
         new SecureRandom().nextBytes(secret);
         final Liabilities liabilities = book.prove(secret).liabilities();
         LiabilityFiles.write(directory, secret, book.balances(), liabilities);

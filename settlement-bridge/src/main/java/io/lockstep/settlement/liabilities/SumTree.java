@@ -17,7 +17,7 @@ final class SumTree
     {
         Node with(final Node right)
         {
-            return new Node(Math.addExact(sum, right.sum), Digest.node(sum, hash, right.sum, right.hash));
+            return new Node(Math.addExact(sum, right.sum), MerkleHasher.node(sum, hash, right.sum, right.hash));
         }
     }
 
@@ -91,10 +91,11 @@ final class SumTree
         {
             throw new ArithmeticException("the sum " + node.sum + " is negative");
         }
-        if (Digest.LENGTH != node.hash.length)
+        if (MerkleHasher.LENGTH != node.hash.length)
         {
             // A hash of another length would shift the sums in the hashed bytes.
-            throw new ArithmeticException("a hash must have " + Digest.LENGTH + " bytes, not " + node.hash.length);
+            throw new ArithmeticException(
+                "a hash must have " + MerkleHasher.LENGTH + " bytes, not " + node.hash.length);
         }
         return node;
     }

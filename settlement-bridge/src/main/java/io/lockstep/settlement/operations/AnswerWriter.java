@@ -2,12 +2,12 @@ package io.lockstep.settlement.operations;
 
 import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.BrokerClock;
+import io.lockstep.settlement.kafka.EndOffsetResolver;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.KafkaTopics;
-import io.lockstep.settlement.kafka.SettledEnds;
-import io.lockstep.settlement.kafka.TopicTails;
+import io.lockstep.settlement.kafka.TopicTailReader;
 import io.lockstep.settlement.kafka.WaitListener;
-import io.lockstep.settlement.operations.BalanceOperations.FailPoint;
+import io.lockstep.settlement.operations.BalanceOperationsConsumer.FailPoint;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -118,7 +118,7 @@ final class AnswerWriter implements AutoCloseable
     {
         if (clock.isStale())
         {
-            try (TopicTails tails = new TopicTails(configuration))
+            try (TopicTailReader tails = new TopicTailReader(configuration))
             {
                 clock.synchronise(LEASE, tails, producer);
             }
@@ -149,9 +149,11 @@ final class AnswerWriter implements AutoCloseable
             .map((info) -> new TopicPartition(info.topic(), info.partition())).toList();
         final String prefix = source.partition() + "@";
         final NavigableSet<Long> answered = new TreeSet<>();
-        try (Admin admin = KafkaClients.admin(configuration); TopicTails tails = new TopicTails(configuration))
+        try (Admin admin = KafkaClients.admin(configuration);
+            TopicTailReader tails = new TopicTailReader(configuration))
         {
-            final Map<TopicPartition, Long> ends = new SettledEnds(admin, tails, clock).await(partitions, listener);
+            final Map<TopicPartition, Long> ends =
+                new EndOffsetResolver(admin, tails, clock).await(partitions, listener);
             for (final TopicPartition partition : partitions)
             {
                 tails.readSince(partition, earlier.intent.oldestMs(), ends.get(partition), (answer) ->

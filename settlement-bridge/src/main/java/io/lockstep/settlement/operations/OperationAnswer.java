@@ -15,7 +15,7 @@ import io.lockstep.sbe.common.RejectCode;
 record OperationAnswer(
     RejectCode code, String message, boolean isDuplicate, long available, long held, long eventSeq)
 {
-    static OperationAnswer refused(final RejectCode code, final String message, final long eventSeq)
+    static OperationAnswer rejected(final RejectCode code, final String message, final long eventSeq)
     {
         return new OperationAnswer(code, message, false, 0, 0, eventSeq);
     }

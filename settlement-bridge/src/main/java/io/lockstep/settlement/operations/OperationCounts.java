@@ -4,7 +4,7 @@ package io.lockstep.settlement.operations;
 public final class OperationCounts
 {
     private volatile long applied;
-    private volatile long refused;
+    private volatile long rejected;
     private volatile long waiting;
 
     void waiting(final long records)
@@ -26,7 +26,7 @@ public final class OperationCounts
         }
         else
         {
-            refused = refused + 1;
+            rejected = rejected + 1;
         }
     }
 
@@ -36,8 +36,8 @@ public final class OperationCounts
         return applied;
     }
 
-    public long refused()
+    public long rejected()
     {
-        return refused;
+        return rejected;
     }
 }

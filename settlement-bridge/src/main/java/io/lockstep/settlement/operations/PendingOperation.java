@@ -1,6 +1,6 @@
 package io.lockstep.settlement.operations;
 
-/** An operation that the {@link CashDesk} is processing, with its reply once that arrives. Single-threaded. */
+/** An operation that the {@link CashierClient} is processing, with its reply once that arrives. Single-threaded. */
 final class PendingOperation
 {
     /** Sentinel correlation id: no command is in flight. */

@@ -79,7 +79,7 @@ final class BalanceTopicCheck
             return;
         }
 
-        check.looked();
+        check.countItem();
         final ExpectedLegs.Place place = legs.find(id);
         if (null == place)
         {

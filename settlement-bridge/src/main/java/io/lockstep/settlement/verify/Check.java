@@ -25,7 +25,7 @@ public final class Check
     private final List<String> samples = new ArrayList<>();
     private final Set<String> wrongFields = new TreeSet<>();
     private final Map<String, Long> tallies = new LinkedHashMap<>();
-    private long looked;
+    private long itemCount;
     private long failures;
     private String note = "";
 
@@ -36,9 +36,9 @@ public final class Check
     }
 
     /** Counts one checked item. */
-    public void looked()
+    public void countItem()
     {
-        looked++;
+        itemCount++;
     }
 
     /** Counts a failure, and keeps the first few reasons as samples. */
@@ -54,7 +54,7 @@ public final class Check
     /** Counts one checked item, and a failure unless the condition holds. */
     public void require(final boolean holds, final Supplier<String> reason)
     {
-        looked++;
+        itemCount++;
         if (!holds)
         {
             fail(reason.get());
@@ -120,7 +120,7 @@ public final class Check
     /** Merges another result of the same check. Its note replaces this one's. */
     void add(final Check other)
     {
-        looked += other.looked;
+        itemCount += other.itemCount;
         failures += other.failures;
         other.samples.stream().limit(SAMPLES - samples.size()).forEach(samples::add);
         other.wrongFields.forEach(this::nameField);
@@ -146,7 +146,7 @@ public final class Check
     /** Returns the number of checked items. */
     public long count()
     {
-        return looked;
+        return itemCount;
     }
 
     String reasons()
@@ -157,8 +157,8 @@ public final class Check
     /** Returns the check's line in the report. */
     public String line()
     {
-        final StringBuilder line = new StringBuilder(!isOk() ? "FAIL  " : 0 == looked ? "none  " : "ok    ")
-            .append(name).append(": ").append(looked).append(" checked");
+        final StringBuilder line = new StringBuilder(!isOk() ? "FAIL  " : 0 == itemCount ? "none  " : "ok    ")
+            .append(name).append(": ").append(itemCount).append(" checked");
         tallies.forEach((label, count) -> line.append(", ").append(count).append(' ').append(label));
         if (!note.isEmpty())
         {

@@ -1,9 +1,9 @@
 package io.lockstep.settlement.verify;
 
 import io.lockstep.settlement.TableGroup;
+import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSink;
-import io.lockstep.settlement.cql.HistoryCoverage;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,18 +27,18 @@ final class ControlTablesCheck
         List.of(PROGRESS, COVERAGE, "schema_version", "settlement_writer", "skipped_events");
 
     private static final Map<String, TableGroup> GROUPS_BY_COVERAGE = Map.of(
-        CqlSink.MAIN, TableGroup.HISTORY, HistoryCoverage.ORDERS, TableGroup.HISTORY,
-        HistoryCoverage.SUMS, TableGroup.STATISTICS, HistoryCoverage.LEDGER, TableGroup.LEDGER);
+        CqlSink.MAIN, TableGroup.HISTORY, CoverageTracker.ORDERS, TableGroup.HISTORY,
+        CoverageTracker.SUMS, TableGroup.STATISTICS, CoverageTracker.LEDGER, TableGroup.LEDGER);
 
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private final Map<String, Set<String>> ids = new HashMap<>();
     private final StreamCheck stream;
     private final EventModel model;
-    private final StoreScope scope;
+    private final RowPresencePolicy scope;
     private final Map<String, Check> unlessLater = new HashMap<>();
     private long newestSeq;
 
-    ControlTablesCheck(final StreamCheck stream, final EventModel model, final StoreScope scope)
+    ControlTablesCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
     {
         this.stream = stream;
         this.model = model;
@@ -55,7 +55,7 @@ final class ControlTablesCheck
     {
         final ControlRow row = new ControlRow(table, fields);
         ids.get(table).add(row.id);
-        row.check.looked();
+        row.check.countItem();
         switch (table)
         {
             case PROGRESS -> progress(row);
@@ -121,7 +121,7 @@ final class ControlTablesCheck
             ids.get("schema_version").stream().anyMatch((id) -> id.contains("."));
         return switch (table)
         {
-            case COVERAGE -> awaitsFirstWrite ? List.of() : List.of(CqlSink.MAIN, HistoryCoverage.SUMS);
+            case COVERAGE -> awaitsFirstWrite ? List.of() : List.of(CqlSink.MAIN, CoverageTracker.SUMS);
             case PROGRESS, "schema_version" -> List.of(CqlSink.MAIN);
             default -> List.of();
         };
@@ -180,7 +180,7 @@ final class ControlTablesCheck
 
         private void expect(final String column, final Object value)
         {
-            check.compare(this::name, column, Cells.normalise(fields.get(column)), Cells.normalise(value));
+            check.compare(this::name, column, CellCodec.normalise(fields.get(column)), CellCodec.normalise(value));
         }
 
         private void require(final String column, final boolean holds, final String wanted)

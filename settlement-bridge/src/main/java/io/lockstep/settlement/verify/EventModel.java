@@ -35,16 +35,16 @@ public final class EventModel
 {
     private final EventView view = new EventView();
     private final Check known = new Check("events known");
-    private final ReferenceBook reference = new ReferenceBook();
+    private final ReferenceDataModel reference = new ReferenceDataModel();
     private final ExpectedTables tables = new ExpectedTables();
     private final Ledger ledger = new Ledger(tables);
-    private final MoneyBookkeeping money = new MoneyBookkeeping(ledger);
-    private final OrderBookkeeping orders = new OrderBookkeeping(ledger, reference);
+    private final MoneyMovementModel money = new MoneyMovementModel(ledger);
+    private final OrderModel orders = new OrderModel(ledger, reference);
     private final TradeChecks tradeChecks = new TradeChecks(ledger, reference);
     private final ExpectedReference referenceRows = new ExpectedReference(tables);
     private final ExpectedOrders orderRows = new ExpectedOrders(tables, orders.orders());
     private final ExpectedTrades tradeRows = new ExpectedTrades(tables);
-    private final ExpectedSums sums = new ExpectedSums(tables);
+    private final ExpectedAggregates sums = new ExpectedAggregates(tables);
     private final ExpectedMovements movements = new ExpectedMovements(tables);
     /** The cluster time of each event in the current range. */
     private final LongArrayList timesNs = new LongArrayList();
@@ -207,7 +207,7 @@ public final class EventModel
         return lastTradeId;
     }
 
-    ReferenceBook reference()
+    ReferenceDataModel reference()
     {
         return reference;
     }
@@ -217,7 +217,7 @@ public final class EventModel
         return referenceRows;
     }
 
-    OrderBookkeeping orders()
+    OrderModel orders()
     {
         return orders;
     }

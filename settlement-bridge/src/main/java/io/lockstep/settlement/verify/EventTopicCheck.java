@@ -63,7 +63,7 @@ final class EventTopicCheck
         }
         else if (stream.isInRange(eventSeq))
         {
-            check.looked();
+            check.countItem();
             final int index = (int)(eventSeq - stream.firstSeq());
             if (seen.get(index))
             {

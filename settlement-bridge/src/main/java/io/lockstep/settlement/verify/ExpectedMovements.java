@@ -64,7 +64,7 @@ final class ExpectedMovements
         final long eventSeq = tables.eventSeq();
         final long bucket = tables.fillBucket(Table.MONEY_MOVEMENTS, accountId, eventSeq);
         final ExpectedRow movement = tables.row(Table.MONEY_MOVEMENTS, accountId, bucket, eventSeq)
-            .set("event_type", MoneyBookkeeping.word(change.reason())).set("transfer_id", change.transferId())
+            .set("event_type", MoneyMovementModel.word(change.reason())).set("transfer_id", change.transferId())
             .set("asset_id", change.assetId()).set("amount", Math.abs(change.availableDelta()))
             .set("created_at", tables.timeMs());
         return tables.row(Table.DEPOSITS_AND_WITHDRAWALS, accountId, tables.month(), eventSeq)
@@ -74,7 +74,7 @@ final class ExpectedMovements
     private void endHold(final BalanceChangedDecoder change, final Transfer transfer, final String state)
     {
         tables.row(Table.WITHDRAWAL_ENDS, transfer.accountId, transfer.transferId, tables.eventSeq())
-            .set("event_type", MoneyBookkeeping.word(change.reason())).set("created_at", tables.timeMs());
+            .set("event_type", MoneyMovementModel.word(change.reason())).set("created_at", tables.timeMs());
         final Hold hold = holds.remove(transfer);
         if (null != hold)
         {

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Expected rows of orders, order_history, orders_by_client_id, order_lists and trailing_stops. The bridge copies
  * quantities and status from each event; here they come from the verifier's own model. So call this after {@link
- * OrderBookkeeping} has applied the event. Single-threaded.
+ * OrderModel} has applied the event. Single-threaded.
  */
 final class ExpectedOrders
 {
@@ -44,7 +44,7 @@ final class ExpectedOrders
         return books.containsKey(order.number("order_id"));
     }
 
-    /** An order that the model does not know has already failed a check in {@link OrderBookkeeping}. */
+    /** An order that the model does not know has already failed a check in {@link OrderModel}. */
     private ExpectedRow order(final long orderId)
     {
         final ExpectedRow row = tables.updated(Table.ORDERS, orderId).set("updated_at_ns", tables.timeNs());

@@ -28,7 +28,7 @@ final class ExpectedRow implements Fields
     ExpectedRow(final Table table, final byte[] packed)
     {
         this.table = table;
-        cells = Cells.unpack(packed, table.columns().size() + STAMPS);
+        cells = CellCodec.unpack(packed, table.columns().size() + STAMPS);
     }
 
     Table table()
@@ -38,12 +38,12 @@ final class ExpectedRow implements Fields
 
     long keyHash()
     {
-        return Cells.hash(cells, table.primaryKeyColumns());
+        return CellCodec.hash(cells, table.primaryKeyColumns());
     }
 
     byte[] pack(final ByteBuffer scratch)
     {
-        return Cells.pack(cells, scratch);
+        return CellCodec.pack(cells, scratch);
     }
 
     /** Returns the values by column index, followed by internal metadata. */
@@ -63,7 +63,7 @@ final class ExpectedRow implements Fields
     {
         if (null != value && !(value instanceof Long number && MISSING == number))
         {
-            cells[table.indexOf(column)] = Cells.normalise(value);
+            cells[table.indexOf(column)] = CellCodec.normalise(value);
         }
         return this;
     }

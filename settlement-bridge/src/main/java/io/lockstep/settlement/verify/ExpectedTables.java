@@ -76,7 +76,7 @@ final class ExpectedTables
     /** Returns the row with this primary key for editing, creating it if necessary. */
     ExpectedRow row(final Table table, final Object... key)
     {
-        Arrays.setAll(key, (i) -> Cells.normalise(key[i]));
+        Arrays.setAll(key, (i) -> CellCodec.normalise(key[i]));
         for (final ExpectedRow row : edited)
         {
             if (table == row.table() && Arrays.equals(key, 0, key.length, row.cells(), 0, key.length))
@@ -84,7 +84,7 @@ final class ExpectedTables
                 return row;
             }
         }
-        final ExpectedRow before = find(table, Cells.hash(key, key.length));
+        final ExpectedRow before = find(table, CellCodec.hash(key, key.length));
         final ExpectedRow row = null == before ? new ExpectedRow(table, key) : before;
         row.writtenBy(eventSeq, timeMs);
         edited.add(row);

@@ -78,7 +78,7 @@ public final class KafkaCheck
     private void onLease(final ConsumerRecord<byte[], byte[]> stored)
     {
         final TopicRecord record = new TopicRecord(stored, writer);
-        writer.looked();
+        writer.countItem();
         record.expectKey(null);
         record.expectPartition(0);
         record.expectHeaders(Map.of());

@@ -85,7 +85,7 @@ final class OperationTopicsCheck
         truncatedAtMs.replace(stored.partition(), Long.MAX_VALUE, stored.timestamp());
         final TopicRecord answer = new TopicRecord(stored, results);
         final JsonNode json = answer.json();
-        results.looked();
+        results.countItem();
         if (json.isMissingNode())
         {
             answer.fail("value", "is not a JSON object");
@@ -199,7 +199,7 @@ final class OperationTopicsCheck
             return;
         }
 
-        operations.looked();
+        operations.countItem();
         // A partition is answered in order, so if this answer is retained, all later ones are too.
         final long answeredAtMs = source.answeredAtMs.get(stored.offset());
         source.areAnswersRetained |= truncatedAtMs.values().stream().allMatch((timeMs) -> answeredAtMs > timeMs);
@@ -222,7 +222,7 @@ final class OperationTopicsCheck
         final String requestId, final String type, final long accountId, final long assetId, final String amount)
     {
         final Object[] values = {requestId, type, accountId, assetId, amount};
-        return Cells.hash(values, values.length) | 1;
+        return CellCodec.hash(values, values.length) | 1;
     }
 
     List<Check> finish()

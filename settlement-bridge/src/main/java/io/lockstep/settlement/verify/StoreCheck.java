@@ -28,12 +28,13 @@ public final class StoreCheck
     /** Creates a check for a store without retention, and a stream that has ended. */
     public StoreCheck(final StreamCheck stream, final EventModel model)
     {
-        this(stream, model, new StoreScope(), () -> false);
+        this(stream, model, new RowPresencePolicy(), () -> false);
     }
 
     /** {@code hasLaterEvents} is called after the last row, and only if a row seems newer than the range. */
     StoreCheck(
-        final StreamCheck stream, final EventModel model, final StoreScope scope, final BooleanSupplier hasLaterEvents)
+        final StreamCheck stream, final EventModel model, final RowPresencePolicy scope,
+        final BooleanSupplier hasLaterEvents)
     {
         this.hasLaterEvents = hasLaterEvents;
         control = new ControlTablesCheck(stream, model, scope);

@@ -48,7 +48,7 @@ final class StoreVerifier
             {
                 reader.awaitEvent(truth.size());
                 final StoreCheck check = new StoreCheck(
-                    truth, model, new StoreScope(configuration, System::currentTimeMillis), hasLaterEvents);
+                    truth, model, new RowPresencePolicy(configuration, System::currentTimeMillis), hasLaterEvents);
                 reader.read(check);
                 newestSeq = Math.max(newestSeq, check.newestSeq());
                 return check.finish();

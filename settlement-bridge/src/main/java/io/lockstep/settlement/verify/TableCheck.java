@@ -27,7 +27,7 @@ final class TableCheck
     private final Check check;
     private final StreamCheck stream;
     private final EventModel model;
-    private final StoreScope scope;
+    private final RowPresencePolicy scope;
     private final String seqColumn;
     private final LongHashSet seen = new LongHashSet();
     private final List<Object[]> surplus = new ArrayList<>();
@@ -37,7 +37,7 @@ final class TableCheck
     private final List<Object[]> surplusUnlessLater = new ArrayList<>();
     private long newestSeq;
 
-    TableCheck(final Table table, final StreamCheck stream, final EventModel model, final StoreScope scope)
+    TableCheck(final Table table, final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
     {
         this.table = table;
         this.stream = stream;
@@ -51,8 +51,8 @@ final class TableCheck
     void onRow(final Fields row)
     {
         final Object[] cells = new Object[table.columns().size()];
-        Arrays.setAll(cells, (i) -> Cells.normalise(row.get(table.columns().get(i))));
-        final long keyHash = Cells.hash(cells, table.primaryKeyColumns());
+        Arrays.setAll(cells, (i) -> CellCodec.normalise(row.get(table.columns().get(i))));
+        final long keyHash = CellCodec.hash(cells, table.primaryKeyColumns());
         final ExpectedRow expected = model.tables().find(table, keyHash);
         final String lastSeqColumn = Table.DEPOSITS_AND_WITHDRAWALS == table &&
             row.number("ended_seq") > row.number(seqColumn) ? "ended_seq" : seqColumn;
@@ -84,7 +84,7 @@ final class TableCheck
 
     private void compare(final Object[] cells, final ExpectedRow expected)
     {
-        check.looked();
+        check.countItem();
         for (int i = 0; i < cells.length; i++)
         {
             final String column = table.columns().get(i);

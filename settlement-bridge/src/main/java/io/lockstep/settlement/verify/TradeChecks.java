@@ -19,7 +19,7 @@ final class TradeChecks
     private static final BigInteger PPM = BigInteger.valueOf(1_000_000);
 
     private final Ledger ledger;
-    private final ReferenceBook reference;
+    private final ReferenceDataModel reference;
     private final Check amounts = new Check("trade amounts");
     private final Check fees = new Check("trade fees");
     private final Check auctions = new Check("auctions");
@@ -27,7 +27,7 @@ final class TradeChecks
     private long auctionPrice;
     private long auctionLeft;
 
-    TradeChecks(final Ledger ledger, final ReferenceBook reference)
+    TradeChecks(final Ledger ledger, final ReferenceDataModel reference)
     {
         this.ledger = ledger;
         this.reference = reference;
@@ -74,7 +74,7 @@ final class TradeChecks
             auctions.require(0 == auctionLeft,
                 () -> "trade " + tradeId + " came before the auction was over, " + auctionLeft + " left");
         }
-        final ReferenceBook.InstrumentState instrument = reference.instrument(trade.instrumentId());
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(trade.instrumentId());
         if (null == instrument)
         {
             amounts.fail("trade " + tradeId + " of an unknown instrument " + trade.instrumentId());

@@ -1,8 +1,8 @@
 package io.lockstep.settlement.verify;
 
 import io.aeron.driver.MediaDriver;
-import io.lockstep.settlement.BridgeDriver;
 import io.lockstep.settlement.ConfigurationException;
+import io.lockstep.settlement.MediaDriverLauncher;
 import io.lockstep.settlement.SettlementConfiguration;
 import org.agrona.CloseHelper;
 
@@ -43,7 +43,7 @@ public final class Verify
         nodes = new NodesCheck(Arrays.stream(configuration.clusterArchives().split(","))
             .map((archive) -> new ArchivedNode(
                 archive.strip(), configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir)).toList(),
-            commandLine.leftOut(), NODE_SILENCE_NS, VerifyHeap.rangeBytes(Runtime.getRuntime().maxMemory()),
+            commandLine.leftOut(), NODE_SILENCE_NS, EventRangeSizer.rangeBytes(Runtime.getRuntime().maxMemory()),
             commandLine.lastSeq(), this::printProgress);
     }
 
@@ -71,7 +71,7 @@ public final class Verify
         MediaDriver driver = null;
         try
         {
-            driver = BridgeDriver.launchUnlessRunning(aeronDir);
+            driver = MediaDriverLauncher.launchUnlessRunning(aeronDir);
             final Verify verify = new Verify(commandLine, aeronDir);
             verify.run();
             exitCode = verify.report();

@@ -91,7 +91,7 @@ class CqlSchemaTest
                 dialect.clearFaults();
                 sink.wipe("");
             }
-            try (SchemaChanges changes = new SchemaChanges(store.admin()))
+            try (DdlRunner changes = new DdlRunner(store.admin()))
             {
                 assertEquals(
                     List.of("operators_own"),
@@ -128,7 +128,7 @@ class CqlSchemaTest
 
     private static void createVersionTable(final SettlementConfiguration configuration)
     {
-        try (CqlSession session = CqlSessions.open(configuration); SchemaChanges changes = new SchemaChanges(session))
+        try (CqlSession session = CqlSessions.open(configuration); DdlRunner changes = new DdlRunner(session))
         {
             CqlSchema.createVersionTable(session, changes, configuration);
         }
@@ -214,7 +214,7 @@ class CqlSchemaTest
         {
             final String key = "cql.retention." + kind + ".days";
             final ConfigurationException rejection = assertThrows(ConfigurationException.class,
-                () -> RetentionLimit.requireAtStart(store.direct(BRIDGE, "retained", key, "7300")));
+                () -> RetentionValidator.requireAtStart(store.direct(BRIDGE, "retained", key, "7300")));
             assertTrue(rejection.getMessage().matches(key + ": must be 0 or at most \\d+ days, not 7300, .*"),
                 rejection.getMessage());
         }
@@ -223,7 +223,8 @@ class CqlSchemaTest
         final ScyllaDialect dialect = new ScyllaDialect(Release.V2026_2);
         try (ScyllaProxy proxy = store.proxy(dialect))
         {
-            RetentionLimit.requireAtStart(store.through(proxy, BRIDGE, "retained", "cql.retention.money.days", "7300"));
+            RetentionValidator.requireAtStart(
+                store.through(proxy, BRIDGE, "retained", "cql.retention.money.days", "7300"));
         }
         assertTrue(dialect.queries().stream().anyMatch((query) -> query.contains("USING TTL 630720000")));
         assertNull(PagedRows.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM retained.schema_version")));

@@ -472,7 +472,7 @@ class CqlSinkTest
             assertEquals(100, second.open().eventSeq(), "a bridge that waits knows how far the other is");
             assertEquals("first", second.otherWriter());
             first.close();
-            second.takeTurn();
+            second.tryAcquireLease();
             assertNull(second.otherWriter(), "at once after a clean stop");
             first.open();
             assertEquals("second", first.otherWriter());
@@ -493,13 +493,13 @@ class CqlSinkTest
             final long silentNs = System.nanoTime();
             await().atMost(60, TimeUnit.SECONDS).until(() ->
             {
-                second.takeTurn();
+                second.tryAcquireLease();
                 return null == second.otherWriter();
             });
             System.out.println("cql: taken over after " +
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - silentNs) + " ms of silence");
             assertThrows(IllegalStateException.class, first::check);
-            first.takeTurn();
+            first.tryAcquireLease();
             assertEquals("second", first.otherWriter(), "it does not take the store back");
         }
     }

@@ -88,7 +88,7 @@ class RowMapperTest
         final long behindMicros = eventMicros - TimeUnit.DAYS.toMicros(4);
         final long refusedMicros = behindMicros + TimeUnit.DAYS.toMicros(3);
         for (final Row row : new RowMapper(
-            () -> TimeUnit.MICROSECONDS.toMillis(behindMicros), StoredRows.NONE, KeyRange.ALL).map(stream.events()))
+            () -> TimeUnit.MICROSECONDS.toMillis(behindMicros), RowReader.NONE, KeyRange.ALL).map(stream.events()))
         {
             assertTrue(row.timestampMicros() < refusedMicros, row::toString);
         }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a store holds after rows were written to it: of each cell the one with the highest timestamp. */
-final class RowsInMemory implements StoredRows
+final class RowsInMemory implements RowReader
 {
     private final Map<RowKey, Row> rows = new HashMap<>();
     private final Map<RowKey, long[]> timestamps = new HashMap<>();

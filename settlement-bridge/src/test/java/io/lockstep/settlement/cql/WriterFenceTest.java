@@ -26,7 +26,7 @@ class WriterFenceTest
     private long nowNs = 5;
 
     /** A store that may be away. */
-    private static final class Rows implements WriterRows
+    private static final class Rows implements LeaseTable
     {
         private final Map<String, Writer> writers = new HashMap<>();
         private boolean isAway;

@@ -43,7 +43,7 @@ class DayExportTest
 {
     private static final int CLUSTER_TIME_OFFSET = 24;
     private static final LocalDate DAY =
-        DayFiles.dayOf(new EventStreamFixture().begin().events().get(0).buffer().getLong(
+        DailyFileWriter.dayOf(new EventStreamFixture().begin().events().get(0).buffer().getLong(
         CLUSTER_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN));
 
     @TempDir
@@ -278,21 +278,22 @@ class DayExportTest
         export(DayExport.Kind.TRADES, events, DAY, DAY.plusDays(9));
         final List<String> first = lines("trades-" + DAY + ".csv");
         final List<String> second = lines("trades-" + DAY.plusDays(2) + ".csv");
-        assertEquals(TradeRecords.HEADER, first.get(0));
-        assertEquals(TradeRecords.HEADER, second.get(0));
+        assertEquals(TradeRecordMapper.HEADER, first.get(0));
+        assertEquals(TradeRecordMapper.HEADER, second.get(0));
         final Map<Boolean, Long> expected = new HashMap<>();
         events.stream().filter((event) -> 10 == event.buffer().getShort(2, ByteOrder.LITTLE_ENDIAN))
             .forEach((event) -> expected.merge(event.eventSeq() <= half, 1L, Long::sum));
         assertEquals(expected.get(true), first.size() - 1L);
         assertEquals(expected.get(false), second.size() - 1L);
-        assertTrue(first.stream().allMatch((line) -> TradeRecords.HEADER.split(",").length == line.split(",").length));
+        assertTrue(
+            first.stream().allMatch((line) -> TradeRecordMapper.HEADER.split(",").length == line.split(",").length));
         assertTrue(Files.readString(directory.resolve("trades-" + DAY + ".csv.proof")).contains("events.last=" + half));
         try (Stream<Path> files = Files.list(directory))
         {
             assertEquals(20, files.count(), "two a day, on quiet days too");
         }
-        assertEquals(List.of(TradeRecords.HEADER), lines("trades-" + DAY.plusDays(1) + ".csv"));
-        assertEquals(List.of(TradeRecords.HEADER), lines("trades-" + DAY.plusDays(9) + ".csv"));
+        assertEquals(List.of(TradeRecordMapper.HEADER), lines("trades-" + DAY.plusDays(1) + ".csv"));
+        assertEquals(List.of(TradeRecordMapper.HEADER), lines("trades-" + DAY.plusDays(9) + ".csv"));
         assertTrue(Files.readString(directory.resolve("trades-" + DAY.plusDays(1) + ".csv.proof"))
             .contains("events.first=" + (half + 1) + "\nevents.last=" + half + "\n"));
     }

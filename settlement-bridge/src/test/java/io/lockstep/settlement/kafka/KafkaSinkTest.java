@@ -360,7 +360,7 @@ class KafkaSinkTest
             assertEquals(100, second.open().eventSeq(), "a bridge that waits knows how far the other is");
             assertEquals("first", second.otherWriter());
             first.close();
-            final SinkPosition position = second.takeTurn();
+            final SinkPosition position = second.tryAcquireLease();
             assertNull(second.otherWriter(), "at once after a clean stop");
             first.open();
             assertEquals("second", first.otherWriter());
@@ -416,7 +416,7 @@ class KafkaSinkTest
         final long silentNs = System.nanoTime();
         await().atMost(60, TimeUnit.SECONDS).until(() ->
         {
-            sink.takeTurn();
+            sink.tryAcquireLease();
             return null == sink.otherWriter();
         });
         System.out.println("kafka: taken over after " +
@@ -498,7 +498,7 @@ class KafkaSinkTest
             final ProducerRecord<byte[], byte[]> record =
                 new ProducerRecord<>(KafkaTopics.BALANCE_EVENTS, 2, null, new byte[1]);
             producer.send(record).get();
-            final AckedSends sends = new AckedSends(producer, status);
+            final AckTrackingProducer sends = new AckTrackingProducer(producer, status);
             sends.expect(new TopicPartition(KafkaTopics.BALANCE_EVENTS, 2), 5);
             final String reason =
                 assertThrows(SinkHaltedException.class, () -> sends.send(List.of(record))).getMessage();

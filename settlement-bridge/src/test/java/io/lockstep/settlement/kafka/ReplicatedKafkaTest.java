@@ -125,7 +125,7 @@ class ReplicatedKafkaTest
                     long eventSeq = sink.open().eventSeq();
                     while (null != sink.otherWriter())
                     {
-                        eventSeq = sink.takeTurn().eventSeq();
+                        eventSeq = sink.tryAcquireLease().eventSeq();
                     }
                     if (eventSeq < events.size())
                     {

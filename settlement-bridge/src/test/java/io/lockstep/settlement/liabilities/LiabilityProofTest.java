@@ -31,7 +31,7 @@ class LiabilityProofTest
 {
     @TempDir
     private Path directory;
-    private final BalanceBook book = new BalanceBook();
+    private final BalanceTracker book = new BalanceTracker();
 
     @BeforeEach
     void publish() throws IOException
@@ -126,32 +126,32 @@ class LiabilityProofTest
             balances.put(accountId, accountId * 1_000_003_000_007L);
         }
         final LiabilityProof all =
-            new LiabilityProof(new byte[Digest.LENGTH], Map.of(1, balances), (trees) -> null);
+            new LiabilityProof(new byte[MerkleHasher.LENGTH], Map.of(1, balances), (trees) -> null);
         final List<Long> shown = new ArrayList<>();
         for (long accountId = 1; accountId <= 40; accountId++)
         {
             all.of(accountId).assets().get(0).parts().forEach((part) ->
                 part.path().forEach((sibling) -> shown.add(sibling.node().sum())));
         }
-        assertTrue(shown.size() > 40 * BalanceParts.COUNT * 6, shown.size() + " sums");
+        assertTrue(shown.size() > 40 * BalanceSplitter.COUNT * 6, shown.size() + " sums");
         shown.forEach((sum) -> assertFalse(balances.containsValue(sum), "shows the balance " + sum));
     }
 
     @Test
     void shouldCutABalanceIntoPartsThatOnlyTheSecretTells()
     {
-        final byte[] secret = new byte[Digest.LENGTH];
+        final byte[] secret = new byte[MerkleHasher.LENGTH];
         for (final long balance : new long[]{1, 2, 1_000, Long.MAX_VALUE})
         {
-            final BalanceParts.Part[] parts = new BalanceParts(secret).of(7, 1, balance);
-            assertEquals(balance, Arrays.stream(parts).mapToLong(BalanceParts.Part::amount).sum());
+            final BalanceSplitter.Part[] parts = new BalanceSplitter(secret).of(7, 1, balance);
+            assertEquals(balance, Arrays.stream(parts).mapToLong(BalanceSplitter.Part::amount).sum());
             assertTrue(Arrays.stream(parts).allMatch((part) -> part.amount() >= 0));
         }
         final byte[] other = {1};
         assertArrayEquals(
-            new BalanceParts(secret).of(7, 1, 9)[0].hash(), new BalanceParts(secret).of(7, 1, 9)[0].hash());
-        assertNotEquals(Arrays.toString(new BalanceParts(secret).of(7, 1, 9)[0].hash()),
-            Arrays.toString(new BalanceParts(other).of(7, 1, 9)[0].hash()));
+            new BalanceSplitter(secret).of(7, 1, 9)[0].hash(), new BalanceSplitter(secret).of(7, 1, 9)[0].hash());
+        assertNotEquals(Arrays.toString(new BalanceSplitter(secret).of(7, 1, 9)[0].hash()),
+            Arrays.toString(new BalanceSplitter(other).of(7, 1, 9)[0].hash()));
     }
 
     /** It may be published already, and then customers ask for files of it. */
@@ -194,10 +194,10 @@ class LiabilityProofTest
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, Digest.LENGTH - 8, Digest.LENGTH + 8})
+    @ValueSource(ints = {0, MerkleHasher.LENGTH - 8, MerkleHasher.LENGTH + 8})
     void shouldRefuseAHashOfAnotherLength(final int length)
     {
-        final SumTree.Node leaf = new SumTree.Node(1, new byte[Digest.LENGTH]);
+        final SumTree.Node leaf = new SumTree.Node(1, new byte[MerkleHasher.LENGTH]);
         assertThrows(ArithmeticException.class, () -> SumTree.climb(
             leaf, List.of(new SumTree.Sibling(true, new SumTree.Node(1, new byte[length])))));
     }

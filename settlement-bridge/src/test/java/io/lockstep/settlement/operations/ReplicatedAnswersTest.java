@@ -83,7 +83,8 @@ class ReplicatedAnswersTest
     {
         while (true)
         {
-            try (BalanceOperations operations = new BalanceOperations(configuration, () -> false, (point) ->
+            try (BalanceOperationsConsumer operations = new BalanceOperationsConsumer(
+                configuration, () -> false, (point) ->
             {
             }))
             {

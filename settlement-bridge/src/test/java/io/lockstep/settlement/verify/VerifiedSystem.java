@@ -132,7 +132,7 @@ final class VerifiedSystem
             kafka.read(topics);
             result.add(kafka.finish());
             final StoreCheck store = new StoreCheck(
-                truth, model, new StoreScope(configuration, () -> nowMs), () -> truth.size() < events.size());
+                truth, model, new RowPresencePolicy(configuration, () -> nowMs), () -> truth.size() < events.size());
             store.read(tables);
             result.add(store.finish());
             from = to;

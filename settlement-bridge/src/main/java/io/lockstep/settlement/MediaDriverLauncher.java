@@ -1,0 +1,144 @@
+package io.lockstep.settlement;
+
+import io.aeron.CncFileDescriptor;
+import io.aeron.CommonContext;
+import io.aeron.driver.MediaDriver;
+import io.aeron.exceptions.DriverTimeoutException;
+import io.lockstep.idle.WakeupGroup;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.MappedByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Launches the bridge's embedded Aeron media driver, unless a live driver already uses the directory. */
+public final class MediaDriverLauncher
+{
+    private static final Logger LOG = LoggerFactory.getLogger(MediaDriverLauncher.class);
+    /** Aeron's default driver timeout: after this long without a heartbeat, clients consider a driver dead. */
+    private static final long TIMEOUT_MS = 10_000;
+    /** Three missed heartbeats: a driver writes one every second. */
+    private static final long BEATS_MISSED_MS = 3_000;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** File that holds the {@link #id} of the last driver that this bridge launched. */
+    private static final String OWN_DRIVER = "driver.id";
+    /** The {@link #id} of a driver that was killed before it wrote its start time and pid. */
+    private static final String NOT_BEGUN = "0 0";
+
+    private MediaDriverLauncher()
+    {
+    }
+
+    /** Returns the launched driver, or null if one is already running in the directory. */
+    public static MediaDriver launchUnlessRunning(final String aeronDir)
+    {
+        return isRunning(aeronDir) ? null : launch(aeronDir);
+    }
+
+    /**
+     * Like {@link #launchUnlessRunning(String)}, but skips the wait for a heartbeat if the existing driver belonged to
+     * this bridge's previous process.
+     *
+     * @param ownDir a directory that no other process uses; it stores the driver's id.
+     */
+    static MediaDriver launchUnlessRunning(final String aeronDir, final Path ownDir) throws IOException
+    {
+        final Path file = ownDir.resolve(OWN_DRIVER);
+        final String found = id(aeronDir);
+        final boolean isMine = !found.isEmpty() && Files.exists(file) && found.equals(Files.readString(file));
+        if (!isMine && isRunning(aeronDir))
+        {
+            return null;
+        }
+        Files.writeString(file, NOT_BEGUN);
+        final MediaDriver driver = launch(aeronDir);
+        Files.writeString(file, id(aeronDir));
+        return driver;
+    }
+
+    /** Returns the start time and pid of the directory's last driver, or an empty string if it has had none. */
+    private static String id(final String aeronDir)
+    {
+        final MappedByteBuffer cnc =
+            new CommonContext().aeronDirectoryName(aeronDir).conclude().mapExistingCncFile(LOG::debug);
+        if (null == cnc)
+        {
+            return "";
+        }
+        try
+        {
+            final UnsafeBuffer metaData = CncFileDescriptor.createMetaDataBuffer(cnc);
+            return CncFileDescriptor.startTimestampMs(metaData) + " " + CncFileDescriptor.pid(metaData);
+        }
+        finally
+        {
+            IoUtil.unmap(cnc);
+        }
+    }
+
+    private static MediaDriver launch(final String aeronDir)
+    {
+        return MediaDriver.launch(new WakeupGroup().configure(new MediaDriver.Context())
+            .aeronDirectoryName(aeronDir)
+            .dirDeleteOnStart(true)
+            .dirDeleteOnShutdown(true)
+            .spiesSimulateConnection(false));
+    }
+
+    /**
+     * Waits for a new heartbeat. A driver that was just killed still has a recent one, and a bridge that attached to it
+     * would never receive an event.
+     */
+    private static boolean isRunning(final String aeronDir)
+    {
+        final CommonContext context = new CommonContext().aeronDirectoryName(aeronDir).conclude();
+        try
+        {
+            if (!context.isDriverActive(TIMEOUT_MS, LOG::debug))
+            {
+                return false;
+            }
+        }
+        catch (final DriverTimeoutException ex)
+        {
+            LOG.warn("media driver was killed during start-up in {}: {}", aeronDir, ex.getMessage());
+            return false;
+        }
+        final MappedByteBuffer cnc = context.mapExistingCncFile(LOG::debug);
+        if (null == cnc)
+        {
+            return false;
+        }
+        try
+        {
+            final ManyToOneRingBuffer toDriver = new ManyToOneRingBuffer(
+                CncFileDescriptor.createToDriverBuffer(cnc, CncFileDescriptor.createMetaDataBuffer(cnc)));
+            // The pid of a driver in another container means nothing here, so a dead pid also needs missed heartbeats.
+            final boolean isAlive = ProcessHandle.of(CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc)))
+                .map(ProcessHandle::isAlive).orElse(false);
+            final long heartbeatMs = toDriver.consumerHeartbeatTime();
+            while (toDriver.consumerHeartbeatTime() <= heartbeatMs)
+            {
+                final long silentMs = System.currentTimeMillis() - heartbeatMs;
+                if (silentMs > TIMEOUT_MS || silentMs > BEATS_MISSED_MS && !isAlive)
+                {
+                    return false;
+                }
+                LockSupport.parkNanos(POLL_NS);
+            }
+            return true;
+        }
+        finally
+        {
+            IoUtil.unmap(cnc);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.lockstep.settlement;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** A loop that runs on its own daemon thread until it is stopped. Any thread may stop or close it. */
+abstract class StoppableLoop implements Runnable, AutoCloseable
+{
+    private static final long GRACE_PERIOD_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
+
+    private final Thread thread;
+    private volatile boolean stopped;
+    private volatile long stoppedNs;
+
+    StoppableLoop(final String threadName)
+    {
+        thread = new Thread(this::runUntilStopped, threadName);
+        thread.setDaemon(true);
+    }
+
+    private void runUntilStopped()
+    {
+        run();
+        if (!stopped)
+        {
+            throw new IllegalStateException("the loop ended without being stopped");
+        }
+    }
+
+    final void start()
+    {
+        thread.start();
+    }
+
+    /**
+     * Asks the loop to end without interrupting it, so that a batch in flight can finish and connections close cleanly.
+     */
+    final void stop()
+    {
+        if (!stopped)
+        {
+            stoppedNs = System.nanoTime();
+            stopped = true;
+        }
+        LockSupport.unpark(thread);
+    }
+
+    final boolean isStopped()
+    {
+        return stopped;
+    }
+
+    final boolean isAlive()
+    {
+        return thread.isAlive();
+    }
+
+    /** Sleeps for the duration, or until the loop is stopped. */
+    final void pause(final long durationNs)
+    {
+        final long deadlineNs = System.nanoTime() + durationNs;
+        for (long leftNs = durationNs; leftNs > 0 && !stopped; leftNs = deadlineNs - System.nanoTime())
+        {
+            LockSupport.parkNanos(leftNs);
+        }
+    }
+
+    @Override
+    public final void close()
+    {
+        stop();
+        try
+        {
+            thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(stoppedNs + GRACE_PERIOD_NS - System.nanoTime())));
+            if (thread.isAlive())
+            {
+                // The thread is blocked on a store that may never respond.
+                thread.interrupt();
+                thread.join(JOIN_TIMEOUT_MS);
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

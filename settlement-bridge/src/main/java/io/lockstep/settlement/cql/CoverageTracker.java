@@ -1,0 +1,96 @@
+package io.lockstep.settlement.cql;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.settlement.SettlementEvent;
+
+import java.time.Instant;
+
+/**
+ * Tracks the first event from which a group of tables is complete. Earlier rows are missing if an older release wrote
+ * the store, or if the group was omitted. Single-threaded.
+ */
+public final class CoverageTracker
+{
+    /** The tables of {@link HistoryRows}. */
+    static final String HISTORY = CqlSink.MAIN;
+    /** The tables of {@link RowAggregator}. */
+    public static final String SUMS = "sums";
+    /** The tables of {@link OrderRows}, and user_trades. The row exists only if they have ever been omitted. */
+    public static final String ORDERS = "orders";
+    /** The table balance_ledger. The row exists only if it has ever been omitted. */
+    public static final String LEDGER = "ledger";
+
+    private final EventView view = new EventView();
+    private final String id;
+    private final KeyRange range;
+    private long sinceSeq;
+    private Instant sinceAt;
+
+    CoverageTracker(final String id, final KeyRange range)
+    {
+        this.id = id;
+        this.range = range;
+    }
+
+    String id()
+    {
+        return id;
+    }
+
+    /**
+     * Continues the stored coverage if it reaches {@code eventSeq}; otherwise starts a new one after that event.
+     *
+     * @param eventSeq the sink's position.
+     */
+    void open(final StoreProgress progress, final long eventSeq)
+    {
+        sinceSeq = eventSeq + 1;
+        sinceAt = null;
+        for (final com.datastax.oss.driver.api.core.cql.Row row : progress.coverage(id))
+        {
+            if (row.getLong("since_seq") <= sinceSeq && row.getLong("event_seq") >= eventSeq)
+            {
+                sinceSeq = row.getLong("since_seq");
+                // Before the first event is written, the column may still hold the time of an earlier coverage.
+                sinceAt = sinceSeq > row.getLong("event_seq") ? null : row.getInstant("since_at");
+            }
+        }
+    }
+
+    /**
+     * Notes the first event of a batch. Writing continues from it without gaps, so the coverage starts at the first
+     * event after opening, or at an earlier event that a reset rewrites.
+     */
+    void begin(final SettlementEvent event)
+    {
+        if (null == sinceAt || event.eventSeq() < sinceSeq)
+        {
+            sinceSeq = Math.min(sinceSeq, event.eventSeq());
+            sinceAt = RowBatch.timeOf(view.wrap(event.buffer(), 0).header().clusterTimeNs());
+        }
+    }
+
+    /** Returns the time after which the tables are complete. */
+    Instant wholeAfter()
+    {
+        return 1 == sinceSeq ? Instant.MIN : sinceAt;
+    }
+
+    /** Returns the history_progress row to write once all events up to {@code eventSeq} are stored. */
+    Row row(final long eventSeq)
+    {
+        return row(range.rowId(id), sinceSeq, sinceAt, eventSeq);
+    }
+
+    static Row row(final String id, final long sinceSeq, final Instant sinceAt, final long eventSeq)
+    {
+        // A reset from event 1 ends at the same eventSeq as the partial coverage, so it needs a higher timestamp to
+        // win.
+        final int rank = 1 == sinceSeq ? 1 : 0;
+        return Row.of(Table.HISTORY_PROGRESS, RowMapper.MUTABLE_BASE_MICROS + eventSeq + rank)
+            .set("id", id)
+            .set("since_seq", sinceSeq)
+            .set("since_at", sinceAt)
+            .set("event_seq", eventSeq);
+    }
+}

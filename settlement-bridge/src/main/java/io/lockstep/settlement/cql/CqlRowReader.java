@@ -1,0 +1,91 @@
+package io.lockstep.settlement.cql;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.lockstep.settlement.SinkHaltedException;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads {@link RowReader} through a CQL session, with concurrent queries. Single-threaded. */
+final class CqlRowReader implements RowReader
+{
+    private static final int MAX_IN_FLIGHT = 256;
+
+    private final CqlSession session;
+    private final String keyspace;
+    private final Map<String, PreparedStatement> queries = new HashMap<>();
+
+    CqlRowReader(final CqlSession session, final String keyspace)
+    {
+        this.session = session;
+        this.keyspace = keyspace;
+    }
+
+    @Override
+    public List<Row> read(final Collection<RowKey> keys)
+    {
+        final List<Row> rows = new ArrayList<>();
+        final List<RowKey> some = new ArrayList<>();
+        for (final RowKey key : keys)
+        {
+            some.add(key);
+            if (MAX_IN_FLIGHT == some.size())
+            {
+                readTogether(some, rows);
+                some.clear();
+            }
+        }
+        readTogether(some, rows);
+        return rows;
+    }
+
+    private void readTogether(final List<RowKey> keys, final List<Row> rows)
+    {
+        final List<CompletableFuture<AsyncResultSet>> answers = keys.stream()
+            .map((key) -> session.executeAsync(query(key).bind(key.values().toArray())).toCompletableFuture()).toList();
+        for (int i = 0; i < keys.size(); i++)
+        {
+            final Table table = keys.get(i).table();
+            try
+            {
+                PagedRows.forEach(answers.get(i), (stored) -> rows.add(row(table, stored)));
+            }
+            catch (final QueryValidationException ex)
+            {
+                throw CqlSessions.isPermanent(ex) ?
+                    new SinkHaltedException("the CQL store rejected a query: " + ex.getMessage()) : ex;
+            }
+        }
+    }
+
+    private PreparedStatement query(final RowKey key)
+    {
+        final Table table = key.table();
+        final String text = "SELECT " + String.join(", ", table.columns()) + " FROM " + keyspace + "." +
+            table.cqlName() + " WHERE " + String.join(" = ? AND ", table.columns().subList(0, key.values().size())) +
+            " = ?";
+        return queries.computeIfAbsent(text, (query) ->
+            session.prepare(SimpleStatement.newInstance(query).setIdempotent(true)));
+    }
+
+    private static Row row(final Table table, final com.datastax.oss.driver.api.core.cql.Row stored)
+    {
+        final Object[] values = new Object[table.columns().size()];
+        for (int i = 0; i < values.length; i++)
+        {
+            final Object value = stored.getObject(i);
+            values[i] = value instanceof BigInteger big && big.bitLength() < Long.SIZE ?
+                (Object)big.longValue() : value;
+        }
+        return new Row(table, 0, values);
+    }
+}

@@ -1,0 +1,142 @@
+package io.lockstep.settlement.cql;
+
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.SinkHaltedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Creates a keyspace in a form that this store accepts, and compares an existing one with the configuration. */
+public final class KeyspaceProvisioner
+{
+    private static final Logger LOG = LoggerFactory.getLogger(KeyspaceProvisioner.class);
+    private static final Pattern TABLETS_OPTION = Pattern.compile("(?i)AND\\s+tablets\\s*=\\s*\\{[^}]*}");
+    private static final Pattern TABLETS_REJECTION =
+        Pattern.compile("Cannot disable tablets|Unknown property 'tablets'");
+
+    private final CqlSession session;
+    private final DdlRunner changes;
+    private final SettlementConfiguration configuration;
+
+    public KeyspaceProvisioner(
+        final CqlSession session, final DdlRunner changes, final SettlementConfiguration configuration)
+    {
+        this.session = session;
+        this.changes = changes;
+        this.configuration = configuration;
+    }
+
+    /** Returns whether the keyspace exists on the node that coordinates DDL. */
+    public boolean exists(final String keyspace)
+    {
+        return null != read(keyspace);
+    }
+
+    private Row read(final String keyspace)
+    {
+        return PagedRows.one(session, local(
+            "SELECT replication, durable_writes FROM system_schema.keyspaces WHERE keyspace_name = ?", keyspace));
+    }
+
+    private SimpleStatement local(final String query, final Object... values)
+    {
+        return SimpleStatement.newInstance(query, values)
+            .setNode(changes.liveNodes().get(0)).setIdempotent(true).setConsistencyLevel(ConsistencyLevel.ONE);
+    }
+
+    /**
+     * Creates a keyspace, which needs CREATE on all keyspaces. If the store rejects SimpleStrategy or the tablets
+     * option, this retries with the nearest form that has the same number of replicas.
+     *
+     * @return the statement that the store accepted.
+     */
+    public String create(final String keyspace)
+    {
+        String replication = configuration.cqlKeyspaceReplication();
+        String options = configuration.cqlKeyspaceOptions();
+        if (!TABLETS_OPTION.matcher(options).find() && hasTabletsWithoutLwt())
+        {
+            options += " AND tablets={'enabled':false}";
+        }
+        while (true)
+        {
+            final String statement = CqlSchema.createKeyspace(keyspace, replication, options);
+            try
+            {
+                changes.run(statement);
+                return statement;
+            }
+            catch (final QueryValidationException ex)
+            {
+                final Replication rejected = Replication.parse(replication);
+                if (rejected.isSimple() && ex.getMessage().contains("SimpleStrategy"))
+                {
+                    replication = "{'class':'NetworkTopologyStrategy','" + configuration.cqlDatacenter() + "':" +
+                        rejected.replicasIn(configuration.cqlDatacenter()) + "}";
+                }
+                else if (TABLETS_OPTION.matcher(options).find() && TABLETS_REJECTION.matcher(ex.getMessage()).find())
+                {
+                    options = TABLETS_OPTION.matcher(options).replaceAll("");
+                }
+                else
+                {
+                    throw ex;
+                }
+                LOG.info("retrying in another form, as the store rejected {}: {}", statement, ex.getMessage());
+            }
+        }
+    }
+
+    /** ScyllaDB before 2025.4 has no lightweight transactions on tablets, and {@link WriterFence} needs them. */
+    private boolean hasTabletsWithoutLwt()
+    {
+        final Row node = PagedRows.one(session, local("SELECT * FROM system.local WHERE key = 'local'"));
+        if (!node.getColumnDefinitions().contains("supported_features") || node.isNull("supported_features"))
+        {
+            return false;
+        }
+        final List<String> features = List.of(node.getString("supported_features").split(","));
+        return features.contains("TABLETS") && !features.contains("LWT_WITH_TABLETS");
+    }
+
+    /**
+     * Checks an existing keyspace. More replicas than configured are accepted: an administrator may have created it.
+     *
+     * @return the replication factor in the local data centre.
+     * @throws SinkHaltedException when the keyspace is less durable than configured.
+     */
+    public int requireConfiguredDurability(final String keyspace)
+    {
+        final Row row = read(keyspace);
+        if (null == row)
+        {
+            throw new IllegalStateException("keyspace " + keyspace + " was dropped");
+        }
+        final Replication actual = new Replication(row.getMap("replication", String.class, String.class));
+        Replication.parse(configuration.cqlKeyspaceReplication()).replicasByDatacenter(configuration.cqlDatacenter())
+            .forEach((datacenter, replicas) ->
+            {
+                if (actual.replicasIn(datacenter) < replicas)
+                {
+                    throw new SinkHaltedException("keyspace " + keyspace + " has replication factor " +
+                        actual.replicasIn(datacenter) + " in " + datacenter + ", but cql.keyspace.replication needs " +
+                        replicas + ": run ALTER KEYSPACE and a full repair, then resume; or correct the setting");
+                }
+            });
+        if (!row.getBoolean("durable_writes") &&
+            !configuration.cqlKeyspaceOptions().toLowerCase(Locale.ROOT).contains("durable_writes"))
+        {
+            throw new SinkHaltedException("keyspace " + keyspace + " bypasses the commit log, so a crash would lose " +
+                "rows unnoticed: run ALTER KEYSPACE " + keyspace + " WITH durable_writes = true, then resume");
+        }
+        return actual.replicasIn(configuration.cqlDatacenter());
+    }
+}

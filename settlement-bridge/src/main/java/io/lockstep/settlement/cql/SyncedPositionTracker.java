@@ -1,0 +1,50 @@
+package io.lockstep.settlement.cql;
+
+import io.lockstep.settlement.SinkPosition;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Tracks the position that the store has fsynced: one that it acknowledged long enough ago. Single-threaded. */
+final class SyncedPositionTracker
+{
+    private final long delayNs;
+    private final Deque<Held> waiting = new ArrayDeque<>();
+    private SinkPosition position;
+
+    private record Held(SinkPosition position, long timeNs)
+    {
+    }
+
+    /**
+     * @param position the fsynced position that was read when the sink opened.
+     * @param delayNs time after which an acknowledged write counts as fsynced.
+     */
+    SyncedPositionTracker(final SinkPosition position, final long delayNs)
+    {
+        this.position = position;
+        this.delayNs = delayNs;
+    }
+
+    SinkPosition position()
+    {
+        return position;
+    }
+
+    /**
+     * Records an acknowledged position, and returns whether the fsynced position has advanced.
+     *
+     * @param heldNs a time at which the store had acknowledged it.
+     * @param soundUntilNs time up to which no node is known to have crashed.
+     */
+    boolean advance(final SinkPosition held, final long heldNs, final long soundUntilNs)
+    {
+        final SinkPosition before = position;
+        waiting.add(new Held(held, heldNs));
+        while (!waiting.isEmpty() && (0 == delayNs || soundUntilNs - waiting.peek().timeNs() >= delayNs))
+        {
+            position = waiting.poll().position();
+        }
+        return !position.equals(before);
+    }
+}

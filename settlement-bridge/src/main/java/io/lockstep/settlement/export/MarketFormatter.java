@@ -1,0 +1,64 @@
+package io.lockstep.settlement.export;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+
+import java.math.BigDecimal;
+
+/** Formats ids as names and amounts as decimals, using the shared {@link ReferenceData}. Single-threaded. */
+final class MarketFormatter
+{
+    private ReferenceData referenceData = ReferenceData.EMPTY;
+
+    /** Applies only creations, because names and scales never change. */
+    void learn(final EventView event)
+    {
+        if (AssetCreatedDecoder.TEMPLATE_ID == event.templateId())
+        {
+            referenceData = referenceData.with(event.asset());
+        }
+        else if (InstrumentCreatedDecoder.TEMPLATE_ID == event.templateId())
+        {
+            referenceData = referenceData.with(event.instrument());
+        }
+    }
+
+    /** Returns null for an unknown instrument. */
+    Instrument instrument(final int instrumentId)
+    {
+        return referenceData.instrument(instrumentId);
+    }
+
+    String asset(final int assetId)
+    {
+        return referenceData.asset(assetId).code();
+    }
+
+    String amount(final long minorUnits, final int assetId)
+    {
+        return decimal(minorUnits, referenceData.asset(assetId).scale());
+    }
+
+    static String quoteAmount(final Instrument instrument, final long minorUnits)
+    {
+        return decimal(minorUnits, instrument.quote().scale());
+    }
+
+    static String price(final Instrument instrument, final long mantissa)
+    {
+        return decimal(mantissa, instrument.priceScale());
+    }
+
+    static String quantity(final Instrument instrument, final long mantissa)
+    {
+        return decimal(mantissa, instrument.quantityScale());
+    }
+
+    private static String decimal(final long mantissa, final int scale)
+    {
+        return BigDecimal.valueOf(mantissa, scale).toPlainString();
+    }
+}

@@ -1,0 +1,164 @@
+package io.lockstep.settlement.kafka;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.client.event.LedgerLegs;
+import io.lockstep.client.event.ReferenceData;
+import io.lockstep.settlement.SinkHaltedException;
+import io.lockstep.settlement.SinkPosition;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Determines, when a session starts, which records each topic already holds. A topic may be ahead of engine.outputs,
+ * because it is written first; those records are not written again. It may be behind, if it was deleted or a broker
+ * lost its tail; the sink then starts early enough to refill it. Single-threaded.
+ */
+final class TopicResumeState
+{
+    /** All partitions that the sink writes events to. */
+    static final List<TopicPartition> PARTITIONS = KafkaTopics.MADE_FROM_EVENTS.stream()
+        .flatMap((topic) -> IntStream.range(0, KafkaTopics.partitions(topic))
+        .mapToObj((partition) -> new TopicPartition(topic, partition))).toList();
+
+    private static final Logger LOG = LoggerFactory.getLogger(TopicResumeState.class);
+    private static final TopicPartition OUTPUTS = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
+    private static final TopicPartition REFERENCE = new TopicPartition(KafkaTopics.REFERENCE_DATA, 0);
+    private static final long NO_LEG = -1;
+    private static final int LEGS_PER_EVENT = 16;
+    /** Number of trailing events of engine.outputs whose legs are compared with balance.events. */
+    private static final int EVENTS_COMPARED = 1_024;
+    /** Upper bound of batch.max.events. A partition with a lost tail is refilled from one full batch earlier. */
+    private static final int MAX_BATCH = 10_000;
+
+    private final TopicTailReader tails;
+    private final long outputsEnd;
+    private final SinkPosition newest;
+    private final long lastReferenceSeq;
+    private final long[] lastLeg = new long[KafkaTopics.BALANCE_PARTITIONS];
+    private final SinkPosition start;
+    private long chainId;
+
+    /**
+     * @param ends the settled end offsets of all {@link #PARTITIONS}.
+     * @param referenceData reloaded from reference.data.
+     */
+    TopicResumeState(
+        final TopicTailReader tails, final Map<TopicPartition, Long> ends, final ReferenceData referenceData)
+        throws Exception
+    {
+        this.tails = tails;
+        outputsEnd = ends.get(OUTPUTS);
+        newest = tails.position(OUTPUTS, outputsEnd);
+        if (outputsEnd < newest.eventSeq())
+        {
+            throw new SinkHaltedException(OUTPUTS.topic() + " ends with event " + newest.eventSeq() +
+                ", but only " + outputsEnd + " records were ever written to it: it lacks the first events; " +
+                "rebuild it: settlement rebuild-topic " + OUTPUTS.topic());
+        }
+        chainId = newest.chainId();
+        referenceData.clear();
+        lastReferenceSeq = tails.referenceData(REFERENCE, ends.get(REFERENCE), referenceData);
+        boolean hadLegs = false;
+        for (int partition = 0; partition < lastLeg.length; partition++)
+        {
+            final TopicPartition balances = new TopicPartition(KafkaTopics.BALANCE_EVENTS, partition);
+            hadLegs |= ends.get(balances) > 0;
+            lastLeg[partition] = lastLeg(balances, ends.get(balances));
+        }
+        final boolean hadReference = ends.get(REFERENCE) > 0;
+        final long complete = hadReference && hadLegs ? completeUntil() : 0;
+        // The first batch's legs may be stored without any of its events, so use the chain id of the legs.
+        start = complete == newest.eventSeq() ? new SinkPosition(chainId, newest.checkpoint()) :
+            tails.positionAfter(OUTPUTS, outputsEnd, newest, complete);
+        if (start.eventSeq() < newest.eventSeq())
+        {
+            LOG.warn("a topic is behind engine.outputs; rewriting its missing records after event {}",
+                start.eventSeq());
+        }
+    }
+
+    private long lastLeg(final TopicPartition balances, final long end) throws Exception
+    {
+        final ConsumerRecord<byte[], byte[]> last = tails.last(balances, end);
+        if (null == last)
+        {
+            // A partition that once had records has lost them to retention, so they are not written again.
+            return 0 == end ? NO_LEG : legKey(newest.eventSeq(), LEGS_PER_EVENT - 1);
+        }
+        final long itsChainId = RecordHeaders.get(last, RecordHeaders.CHAIN_ID);
+        if (0 != chainId && itsChainId != chainId)
+        {
+            throw new SinkHaltedException(balances + " holds chain " + Long.toUnsignedString(itsChainId) +
+                ", other topics " + Long.toUnsignedString(chainId));
+        }
+        chainId = itsChainId;
+        return legKey(
+            RecordHeaders.get(last, RecordHeaders.EVENT_SEQ), (int)RecordHeaders.get(last, RecordHeaders.LEG));
+    }
+
+    private long completeUntil() throws Exception
+    {
+        final long[] expected = new long[lastLeg.length];
+        Arrays.fill(expected, NO_LEG);
+        final EventView view = new EventView();
+        tails.read(OUTPUTS, EVENTS_COMPARED, outputsEnd, (record) ->
+        {
+            if (view.wrap(new UnsafeBuffer(record.value()), 0).isKnown() &&
+                null == record.headers().lastHeader(RecordHeaders.SKIPPED))
+            {
+                LedgerLegs.forEach(view, (leg) ->
+                    expected[partition(KafkaSink.key(leg.accountId()))] = legKey(leg.eventSeq(), leg.leg()));
+            }
+        });
+        long complete = newest.eventSeq();
+        for (int partition = 0; partition < lastLeg.length; partition++)
+        {
+            if (expected[partition] > lastLeg[partition])
+            {
+                complete = Math.min(complete, Math.max(0, lastLeg[partition] / LEGS_PER_EVENT - MAX_BATCH));
+            }
+        }
+        return complete;
+    }
+
+    /** Matches Kafka's default partitioner. Deduplication needs the partition before the record is sent. */
+    static int partition(final byte[] key)
+    {
+        return Utils.toPositive(Utils.murmur2(key)) % KafkaTopics.BALANCE_PARTITIONS;
+    }
+
+    private static long legKey(final long eventSeq, final int leg)
+    {
+        return eventSeq * LEGS_PER_EVENT + leg;
+    }
+
+    /** Returns the position up to which every topic is complete. */
+    SinkPosition start()
+    {
+        return start;
+    }
+
+    boolean hasOutput(final long eventSeq)
+    {
+        return eventSeq <= newest.eventSeq();
+    }
+
+    boolean hasReference(final long eventSeq)
+    {
+        return eventSeq <= lastReferenceSeq;
+    }
+
+    boolean hasLeg(final int partition, final long eventSeq, final int leg)
+    {
+        return legKey(eventSeq, leg) <= lastLeg[partition];
+    }
+}

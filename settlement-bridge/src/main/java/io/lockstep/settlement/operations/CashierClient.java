@@ -1,0 +1,244 @@
+package io.lockstep.settlement.operations;
+
+import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.RequestKey;
+import io.lockstep.sbe.client.BalanceReportDecoder;
+import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.settlement.SettlementConfiguration;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Submits deposits and withdrawals to the cluster as the cashier, and collects the replies. Each user has at most one
+ * operation in flight, so that a withdrawal never overtakes the deposit that funds it. An operation with an unknown
+ * outcome is resent unchanged, and the exchange deduplicates it. Single-threaded.
+ */
+final class CashierClient implements ExchangeListener, AutoCloseable
+{
+    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);
+
+    private final BooleanSupplier isStopped;
+    private final ExchangeClient client;
+    private final Set<Long> busyUsers = new HashSet<>();
+    private List<PendingOperation> batch = List.of();
+    private int openCount;
+    private String failure;
+
+    /** @param isStopped aborts waits when it returns true. */
+    CashierClient(final SettlementConfiguration configuration, final BooleanSupplier isStopped)
+    {
+        this.isStopped = isStopped;
+        this.client = ExchangeClient.connect(new ExchangeClient.Context()
+            .ingressEndpoints(configuration.clusterIngress())
+            .egressChannel("aeron:udp?endpoint=" + configuration.clusterEgressHost() + ":0|term-length=1m")
+            .aeronDirectoryName(configuration.aeronDir())
+            .keyFile(configuration.operationsKeyFile())
+            .connectTimeoutNs(CONNECT_TIMEOUT_NS)
+            .listener(this));
+    }
+
+    /** Keeps the session alive while idle. */
+    void poll()
+    {
+        client.poll();
+    }
+
+    /**
+     * Submits operations, in list order per user, and blocks until all have a reply.
+     *
+     * @throws IllegalStateException when the cluster does not reply, or this principal may not move money. All
+     *     operations may then be submitted again.
+     */
+    void settle(final List<PendingOperation> operations)
+    {
+        batch = operations;
+        openCount = operations.size();
+        int lastOpenCount = openCount;
+        long progressNs = System.nanoTime();
+        while (openCount > 0)
+        {
+            if (0 == send() + client.poll())
+            {
+                LockSupport.parkNanos(IDLE_NS);
+            }
+            if (openCount < lastOpenCount)
+            {
+                lastOpenCount = openCount;
+                progressNs = System.nanoTime();
+            }
+            if (isStopped.getAsBoolean())
+            {
+                failure = "the bridge is stopping";
+            }
+            else if (System.nanoTime() - progressNs > REPLY_TIMEOUT_NS)
+            {
+                failure = "the cluster has not answered for " + TimeUnit.NANOSECONDS.toSeconds(REPLY_TIMEOUT_NS) + " s";
+            }
+            if (null != failure)
+            {
+                throw new IllegalStateException(failure);
+            }
+        }
+    }
+
+    private int send()
+    {
+        int count = 0;
+        busyUsers.clear();
+        for (final PendingOperation pending : batch)
+        {
+            if (null == pending.answer && busyUsers.add(pending.operation.userId()) &&
+                PendingOperation.NOT_SENT == pending.correlationId)
+            {
+                final long correlationId = send(pending);
+                if (correlationId < 0)
+                {
+                    return count;
+                }
+                pending.correlationId = correlationId;
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private long send(final PendingOperation pending)
+    {
+        final BalanceOperation it = pending.operation;
+        // The client replaces a time of 0 with its own clock, which would differ on every resend.
+        return it.hasTimestamp() && ExchangeCommands.NOW != it.requestTimeNs() ? move(client, it) :
+            client.idempotent(keyOf(it), (commands) -> move(commands, it));
+    }
+
+    private static long move(final ExchangeCommands commands, final BalanceOperation it)
+    {
+        return it.isDeposit() ?
+            commands.deposit(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs()) :
+            commands.withdraw(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs());
+    }
+
+    /**
+     * Kafka timestamps each duplicate of a record differently, so a request without a timestamp is keyed by its fields.
+     */
+    private static RequestKey keyOf(final BalanceOperation it)
+    {
+        final String fields = "balance.operations " + it.isDeposit() + ' ' + it.userId() + ' ' + it.assetId() + ' ' +
+            it.amount() + ' ' + it.requestId();
+        return RequestKey.of(
+            it.requestTimeNs(), ClientOrderIdReuse.AS_COMMAND, fields.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Returns the operation with this correlation id, or null for a late reply to one that was resent. */
+    private PendingOperation find(final long correlationId)
+    {
+        for (final PendingOperation pending : batch)
+        {
+            if (correlationId == pending.correlationId && null == pending.answer)
+            {
+                return pending;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void onCommandResult(final CommandResultDecoder result)
+    {
+        final PendingOperation pending = find(result.correlationId());
+        if (null == pending)
+        {
+            return;
+        }
+        final RejectCode code = result.code();
+        final boolean isDuplicate = Bool.TRUE == result.duplicate();
+        switch (code)
+        {
+            case NONE -> answer(pending, new OperationAnswer(
+                RejectCode.NONE, "", isDuplicate, result.available(), result.held(), result.eventSeq()));
+            // These errors are not caused by the record, so it stays unanswered and is retried.
+            case UNAUTHORISED -> failure = "the cluster answers UNAUTHORISED: the principal of " +
+                "operations.key.file must have the role CASHIER";
+            case NOT_INITIALISED, UNKNOWN_MESSAGE, MALFORMED_MESSAGE -> failure = "the cluster answers " + code;
+            default -> answer(pending, new OperationAnswer(
+                code, message(result, pending.operation), isDuplicate, 0, 0, result.eventSeq()));
+        }
+    }
+
+    private void answer(final PendingOperation pending, final OperationAnswer answer)
+    {
+        pending.answer = answer;
+        openCount--;
+    }
+
+    private static String message(final CommandResultDecoder result, final BalanceOperation it)
+    {
+        final RejectCode code = result.code();
+        final long clusterTimeNs = result.clusterTimeNs();
+        return switch (code)
+        {
+            case INSUFFICIENT_BALANCE -> "amount: must be at most what the user has free" +
+                (CommandResultDecoder.availableNullValue() == result.available() ? "" : ", " + result.available()) +
+                ", not " + it.amount();
+            case UNKNOWN_ACCOUNT -> "user_id: no account has the id " + it.userId();
+            case UNKNOWN_ASSET -> "asset_id: no asset has the id " + it.assetId();
+            case ACCOUNT_NOT_ACTIVE -> "user_id: account " + it.userId() + " must be ACTIVE, and is suspended";
+            case DUPLICATE_TRANSFER_ID -> "request_id: " + it.requestId() +
+                " was used for another movement of this user's money";
+            case AMOUNT_OVERFLOW -> "amount: with " + it.amount() +
+                " more, all accounts together would have more than " + Long.MAX_VALUE;
+            case STALE_REQUEST -> "timestamp: must be within the seven days, less a minute, before " +
+                time(clusterTimeNs) + " or the minute after it, not " + time(it.requestTimeNs()) +
+                "; an operation this old may have been applied when it was new";
+            case BUSY -> "the exchange has no room for more movements of money now; ask again later, " +
+                "with a new timestamp";
+            default -> "the exchange answers " + code;
+        };
+    }
+
+    private static Instant time(final long epochNs)
+    {
+        return Instant.ofEpochMilli(TimeUnit.NANOSECONDS.toMillis(epochNs));
+    }
+
+    @Override
+    public void onBalanceReport(final BalanceReportDecoder report)
+    {
+    }
+
+    @Override
+    public void onOutcomeUnknown(final long correlationId, final int templateId)
+    {
+        final PendingOperation pending = find(correlationId);
+        if (null != pending)
+        {
+            pending.correlationId = PendingOperation.NOT_SENT;
+        }
+    }
+
+    @Override
+    public void onExecutionReport(final ExecutionReportDecoder report)
+    {
+    }
+
+    @Override
+    public void close()
+    {
+        batch = List.of();
+        client.close();
+    }
+}

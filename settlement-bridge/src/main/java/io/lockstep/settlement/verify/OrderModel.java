@@ -1,0 +1,481 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.ContingencyType;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderFollowingDecoder;
+import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
+import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.OrderRenamedDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
+import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+
+import java.math.BigInteger;
+
+/**
+ * The verifier's independent model of orders. Checks each order's hold, fills, leaves quantity and close against the
+ * events. Single-threaded.
+ */
+final class OrderModel
+{
+    private static final BigInteger MARGIN_DIVISOR = BigInteger.valueOf(20);
+
+    private final Ledger ledger;
+    private final ReferenceDataModel reference;
+    private final Check fills = new Check("fills within orders");
+    private final Check holds = new Check("holds");
+    private final Check triggers = new Check("triggers");
+    private final Check sequences = new Check("account sequences");
+    private final Long2LongHashMap accountSeqs = new Long2LongHashMap(0);
+    private final Long2ObjectHashMap<OrderState> orders = new Long2ObjectHashMap<>();
+    private long listId;
+    private int listOrderCount;
+    private ContingencyType listType;
+
+    OrderModel(final Ledger ledger, final ReferenceDataModel reference)
+    {
+        this.ledger = ledger;
+        this.reference = reference;
+    }
+
+    /** Evicts closed orders. */
+    void beginRange()
+    {
+        orders.values().removeIf((order) -> !order.isWorking() && !order.isWaiting());
+    }
+
+    /** Starts an order list. Its orders have consecutive ids from the list's id. */
+    void listed(final OrderListCreatedDecoder list)
+    {
+        listId = list.orderListId();
+        listOrderCount = list.orderCount();
+        listType = list.contingencyType();
+    }
+
+    /** Returns the id of the order whose hold this one shares, if it is the second of an OCO pair; otherwise 0. */
+    private long sharesWith(final long orderId)
+    {
+        final long number = orderId - listId;
+        final boolean isSecondOfPair = (1 == number && ContingencyType.OCO == listType) ||
+            (2 == number && ContingencyType.OTOCO == listType);
+        return isSecondOfPair && number < listOrderCount ? orderId - 1 : 0;
+    }
+
+    /** A pending order has no hold until its list's working order is filled. */
+    void pending(final EventView event, final OrderPendingDecoder order)
+    {
+        final long orderId = order.orderId();
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
+        final OrderState state = new OrderState(order, null == instrument ? 0 :
+            Side.BUY == order.side() ? instrument.quoteAssetId : instrument.baseAssetId);
+        state.workingOrderId = listId;
+        state.sharesWith = sharesWith(orderId);
+        fills.require(ContingencyType.OCO != listType && null == orders.put(orderId, state),
+            () -> "order " + orderId + " is pending without a working order, or was accepted before");
+        report(event, state, order.accountSeq());
+    }
+
+    /** Checks the activation of a pending order. */
+    private void place(final long orderId, final OrderState pending, final OrderState state)
+    {
+        final OrderState working = orders.get(pending.workingOrderId);
+        fills.require(
+            (null == working || OrderStatus.FILLED == working.status) && pending.accountId == state.accountId &&
+            pending.price == state.price && pending.quantity == state.quantity,
+            () -> "order " + orderId + " was placed before its working order was filled, or with other terms");
+        state.sharesWith = pending.sharesWith;
+        orders.remove(orderId);
+    }
+
+    /** A trailing stop triggers on a retracement of the price, not at its stop price. */
+    void following(final OrderFollowingDecoder order)
+    {
+        final OrderState state = orders.get(order.orderId());
+        triggers.require(
+            null != state && OrderStatus.PENDING_TRIGGER == state.status && order.trailingDelta() > 0 &&
+            (0 == state.trailingDelta || state.trailingDelta == order.trailingDelta()),
+            () -> "order " + order.orderId() + " trails the price, but is not an untriggered stop");
+        if (null != state)
+        {
+            state.trailingDelta = order.trailingDelta();
+        }
+    }
+
+    void raised(final OrderHoldRaisedDecoder order)
+    {
+        final long orderId = order.orderId();
+        final OrderState state = orders.get(orderId);
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
+        if (null == state || null == instrument)
+        {
+            fills.fail("order " + orderId + " holds more but was never accepted");
+            return;
+        }
+        final long added = order.addedAmount();
+        state.reserved += added;
+        ledger.reserve(state.accountId, state.holdAssetId, added);
+        final BigInteger expected = expectedHold(instrument, state);
+        // A trailing stop without a limit price takes over its list's whole hold.
+        final boolean takesAll = 0 != state.trailingDelta && !state.hasPrice();
+        holds.require(OrderStatus.PENDING_TRIGGER == state.status && added > 0 &&
+            (takesAll || (null != expected && isEqual(expected, state.reserved))),
+            () -> "order " + orderId + ", " + state.status + ", holds " + state.reserved + " instead of " + expected);
+        ledger.leg(0, state.accountId, state.holdAssetId, -added, added, order.balance(), "relock",
+            Long.toString(orderId));
+    }
+
+    void accepted(final EventView event, final OrderAcceptedDecoder order)
+    {
+        final OrderState state = new OrderState(order);
+        final long orderId = order.orderId();
+        final long amount = order.holdAmount();
+        final OrderState before = orders.get(orderId);
+        if (null != before && OrderStatus.PENDING_NEW == before.status)
+        {
+            place(orderId, before, state);
+        }
+        else
+        {
+            state.sharesWith = sharesWith(orderId);
+        }
+        add(orderId, state);
+        ledger.reserve(state.accountId, state.holdAssetId, amount);
+        if (0 != amount)
+        {
+            ledger.leg(0, state.accountId, state.holdAssetId, -amount, amount, order.balance(), "lock",
+                Long.toString(orderId));
+        }
+        report(event, state, order.accountSeq());
+    }
+
+    private void add(final long orderId, final OrderState state)
+    {
+        fills.require(null == orders.put(orderId, state), () -> "order " + orderId + " was accepted twice");
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
+        if (null == instrument)
+        {
+            holds.fail("order " + orderId + " is in instrument " + state.instrumentId + ", which does not exist");
+            return;
+        }
+        final BigInteger needed = expectedHold(instrument, state);
+        final OrderState sharer = orders.get(state.sharesWith);
+        final BigInteger expected = null != needed && null != sharer ?
+            needed.subtract(BigInteger.valueOf(sharer.reserved)).max(BigInteger.ZERO) : needed;
+        holds.require((Side.BUY == state.side ? instrument.quoteAssetId : instrument.baseAssetId) ==
+            state.holdAssetId &&
+            (null == expected ? state.reserved > 0 || null != sharer : isEqual(expected, state.reserved)),
+            () -> "order " + orderId + " holds " + state.reserved + " of asset " + state.holdAssetId +
+            (null == expected ? "" : " instead of " + expected));
+    }
+
+    /** Returns the hold that docs/trading/money.md specifies, or null if it depends on the book. */
+    private BigInteger expectedHold(final ReferenceDataModel.InstrumentState instrument, final OrderState order)
+    {
+        if (order.hasPrice())
+        {
+            return reserved(instrument, order, order.quantity);
+        }
+        if (Side.SELL == order.side)
+        {
+            return Fields.MISSING == order.quantity ? null : reference.baseAmount(instrument, order.quantity);
+        }
+        if (Fields.MISSING != order.quoteQuantity)
+        {
+            return BigInteger.valueOf(order.quoteQuantity);
+        }
+        if (!order.isConditional())
+        {
+            return null;
+        }
+        if (Fields.MISSING == order.stopPrice)
+        {
+            return null;
+        }
+        final BigInteger amount = reference.quoteAmount(instrument, order.stopPrice, order.quantity);
+        return amount.add(amount.add(MARGIN_DIVISOR).subtract(BigInteger.ONE).divide(MARGIN_DIVISOR));
+    }
+
+    /** Returns the hold that a quantity of a limit order needs. */
+    private BigInteger reserved(
+        final ReferenceDataModel.InstrumentState instrument, final OrderState order, final long quantity)
+    {
+        return Side.BUY == order.side ? reference.quoteAmount(instrument, order.price, quantity) :
+            reference.baseAmount(instrument, quantity);
+    }
+
+    private static boolean isEqual(final BigInteger expected, final long actual)
+    {
+        return expected.equals(BigInteger.valueOf(actual));
+    }
+
+    void triggered(final EventView event, final OrderTriggeredDecoder order)
+    {
+        final long orderId = order.orderId();
+        final OrderState state = orders.get(orderId);
+        if (null == state)
+        {
+            triggers.fail("order " + orderId + " was triggered but never accepted");
+            return;
+        }
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
+        final long lastPrice = order.lastPrice();
+        triggers.require(OrderStatus.PENDING_TRIGGER == state.status && state.stopPrice == order.stopPrice() &&
+            null != instrument && instrument.lastPrice == lastPrice &&
+            (0 != state.trailingDelta ||
+                (state.isRising() ? lastPrice >= state.stopPrice : lastPrice <= state.stopPrice)),
+            () -> "order " + orderId + ", " + state.status + " for " + state.stopPrice + ", was triggered at " +
+            lastPrice + (null == instrument ? "" : ", the last trade was at " + instrument.lastPrice));
+        state.status = OrderStatus.NEW;
+        report(event, state, order.accountSeq());
+    }
+
+    void reduced(final EventView event, final OrderReducedDecoder order)
+    {
+        final long orderId = order.orderId();
+        final OrderState state = orders.get(orderId);
+        if (null == state)
+        {
+            fills.fail("order " + orderId + " was reduced but never accepted");
+            return;
+        }
+        final long quantity = order.reducedQuantity();
+        state.quantity -= quantity;
+        state.leavesQuantity -= quantity;
+        fills.require(state.isWorking() && quantity > 0 && state.leavesQuantity > 0 &&
+            state.quantity == order.quantity() && state.leavesQuantity == order.leavesQuantity(),
+            () -> "order " + orderId + " was reduced by " + quantity + " to " + order.leavesQuantity() + " of " +
+            order.quantity() + ", computed " + state.leavesQuantity + " of " + state.quantity + ", " + state.status);
+        checkRelease(orderId, state, quantity, order.releasedAmount());
+        release(state, order.releasedAmount());
+        if (0 != order.releasedAmount())
+        {
+            ledger.leg(0, state.accountId, state.holdAssetId, order.releasedAmount(), -order.releasedAmount(),
+                order.balance(), "unlock", Long.toString(orderId));
+        }
+        report(event, state, order.accountSeq());
+    }
+
+    /** Checks the hold that a limit order releases, or spends and releases, for a part of its quantity. */
+    private void checkRelease(final long orderId, final OrderState state, final long quantity, final long amount)
+    {
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
+        if (state.hasPrice() && null != instrument)
+        {
+            final BigInteger expected = reserved(instrument, state, quantity);
+            holds.require(isEqual(expected, amount), () -> "order " + orderId + " releases " + amount + " for " +
+                quantity + " instead of " + expected);
+        }
+    }
+
+    void renamed(final OrderRenamedDecoder order)
+    {
+        final OrderState state = orders.get(order.orderId());
+        fills.require(null != state && state.isWorking() && state.accountId == order.accountId() &&
+            state.instrumentId == order.instrumentId(),
+            () -> "order " + order.orderId() + " was renamed, but is not an open order of account " +
+            order.accountId());
+    }
+
+    void moved(final EventView event, final OrderMovedDecoder order)
+    {
+        final long orderId = order.orderId();
+        final OrderState state = orders.get(orderId);
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
+        if (null == state || null == instrument)
+        {
+            fills.fail("order " + orderId + " was moved but never accepted");
+            return;
+        }
+        final long price = order.price();
+        fills.require(state.isWorking() && state.hasPrice() && state.price != price &&
+            state.accountId == order.accountId() && state.instrumentId == order.instrumentId(),
+            () -> "order " + orderId + ", " + state.status + " at " + state.price + ", was moved to " + price);
+        state.price = price;
+        final long added = order.addedAmount();
+        state.reserved += added;
+        ledger.reserve(state.accountId, state.holdAssetId, added);
+        holds.require(isEqual(reserved(instrument, state, state.leavesQuantity), state.reserved),
+            () -> "order " + orderId + " holds " + state.reserved + " after its move to " + price);
+        if (0 != added)
+        {
+            ledger.leg(0, state.accountId, state.holdAssetId, -added, added, order.balance(), "relock",
+                Long.toString(orderId));
+        }
+        report(event, state, order.accountSeq());
+    }
+
+    void replaced(final EventView event, final OrderReplacedDecoder order)
+    {
+        final long oldOrderId = order.replacedOrderId();
+        final OrderState old = orders.get(oldOrderId);
+        if (null == old)
+        {
+            fills.fail("order " + oldOrderId + " was replaced but never accepted");
+            return;
+        }
+        final OrderState state = new OrderState(order);
+        fills.require(old.isWorking() && old.side == state.side && old.accountId == state.accountId &&
+            old.instrumentId == state.instrumentId && old.price == order.replacedPrice() &&
+            old.leavesQuantity == order.replacedLeavesQuantity(),
+            () -> "order " + oldOrderId + ", " + old.status + " with " + old.leavesQuantity +
+            " left, was replaced with " + order.replacedLeavesQuantity() + " left");
+        release(old, order.releasedAmount());
+        requireAllReleased(oldOrderId, old);
+        old.status = OrderStatus.CANCELED;
+        old.reason = CloseReason.REPLACED;
+        old.leavesQuantity = order.replacedLeavesQuantity();
+        add(order.orderId(), state);
+        ledger.reserve(state.accountId, state.holdAssetId, order.holdAmount());
+        final long amount = order.holdAmount() - order.releasedAmount();
+        ledger.leg(0, state.accountId, state.holdAssetId, -amount, amount, order.balance(), "relock",
+            Long.toString(order.orderId()));
+        report(event, state, order.accountSeq());
+    }
+
+    void closed(final EventView event, final OrderClosedDecoder order)
+    {
+        final long orderId = order.orderId();
+        final OrderState state = orders.get(orderId);
+        if (null == state)
+        {
+            fills.fail("order " + orderId + " was closed but never accepted");
+            return;
+        }
+        fills.require(state.cumQuantity == order.cumQuantity() && state.cumQuoteAmount == order.cumQuoteAmount(),
+            () -> "order " + orderId + " closed with " + order.cumQuantity() + " filled, fills add up to " +
+            state.cumQuantity);
+        fills.require(null == state.reason,
+            () -> "order " + orderId + " was closed twice, first for " + state.reason);
+        release(state, order.releasedAmount());
+        requireAllReleased(orderId, state);
+        if (0 != order.releasedAmount())
+        {
+            ledger.leg(0, state.accountId, state.holdAssetId, order.releasedAmount(), -order.releasedAmount(),
+                order.balance(), "unlock", Long.toString(orderId));
+        }
+        state.status = order.orderStatus();
+        state.reason = order.closeReason();
+        state.leavesQuantity = order.leavesQuantity();
+        report(event, state, order.accountSeq());
+    }
+
+    private void requireAllReleased(final long orderId, final OrderState state)
+    {
+        fills.require(0 == state.reserved, () -> "order " + orderId + " is closed but still reserves " +
+            state.reserved);
+    }
+
+    void filled(final EventView event, final TradeDecoder trade, final long paid)
+    {
+        // A self-trade gives one account two reports; apply them in the core's order.
+        final boolean sellerFirst = trade.buyerAccountId() == trade.sellerAccountId() &&
+            trade.sellerAccountSeq() < trade.buyerAccountSeq();
+        if (sellerFirst)
+        {
+            sellerFilled(event, trade);
+        }
+        fill(event, trade, trade.buyerOrderId(), trade.buyerAccountSeq(), paid,
+            new long[]{trade.buyerCumQuantity(), trade.buyerCumQuoteAmount(), trade.buyerLeavesQuantity()});
+        if (!sellerFirst)
+        {
+            sellerFilled(event, trade);
+        }
+    }
+
+    private void sellerFilled(final EventView event, final TradeDecoder trade)
+    {
+        fill(event, trade, trade.sellerOrderId(), trade.sellerAccountSeq(), trade.baseAmount(),
+            new long[]{trade.sellerCumQuantity(), trade.sellerCumQuoteAmount(), trade.sellerLeavesQuantity()});
+    }
+
+    private void fill(
+        final EventView event,
+        final TradeDecoder trade,
+        final long orderId,
+        final long accountSeq,
+        final long paid,
+        final long[] after)
+    {
+        final OrderState state = orders.get(orderId);
+        if (null == state)
+        {
+            fills.fail("trade " + trade.tradeId() + " fills order " + orderId + " that was never accepted");
+            return;
+        }
+        fills.require(!state.isWaiting() && null == state.reason,
+            () -> "trade " + trade.tradeId() + " fills order " + orderId + ", which is " + state.status);
+        state.cumQuantity += trade.quantity();
+        state.cumQuoteAmount += trade.quoteAmount();
+        state.leavesQuantity = after[2];
+        fills.require(state.cumQuantity == after[0] && state.cumQuoteAmount == after[1],
+            () -> "trade " + trade.tradeId() + " says order " + orderId + " has filled " + after[0] +
+            ", fills add up to " + state.cumQuantity);
+        if (Fields.MISSING != state.quantity)
+        {
+            final long left = state.quantity - state.cumQuantity;
+            fills.require(after[2] >= 0 && (state.hasPrice() ? after[2] == left : after[2] <= left),
+                () -> "trade " + trade.tradeId() + " leaves " + after[2] + " of order " + orderId + ", computed " +
+                left);
+        }
+        state.status = 0 == after[2] ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED;
+        checkRelease(orderId, state, trade.quantity(), paid);
+        release(state, paid);
+        report(event, state, accountSeq);
+    }
+
+    private void release(final OrderState state, final long amount)
+    {
+        state.reserved -= amount;
+        ledger.reserve(state.accountId, state.holdAssetId, -amount);
+    }
+
+    /** Checks that an account's execution reports are numbered without gaps. */
+    private void report(final EventView event, final OrderState state, final long accountSeq)
+    {
+        final long before = accountSeqs.get(state.accountId);
+        sequences.require(accountSeq == before + 1, () -> "event " + event.header().eventSeq() + " account " +
+            state.accountId + " has report " + accountSeq + " after " + before);
+        accountSeqs.put(state.accountId, accountSeq);
+    }
+
+    long accountSeq(final long accountId)
+    {
+        return accountSeqs.get(accountId);
+    }
+
+    Long2ObjectHashMap<OrderState> orders()
+    {
+        return orders;
+    }
+
+    Check sequences()
+    {
+        return sequences;
+    }
+
+    Check fills()
+    {
+        fills.note(orders.size() + " orders");
+        return fills;
+    }
+
+    Check holds()
+    {
+        return holds;
+    }
+
+    Check triggers()
+    {
+        return triggers;
+    }
+}

@@ -1,0 +1,134 @@
+package io.lockstep.settlement.verify;
+
+import io.lockstep.settlement.RecordKind;
+import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.TableGroup;
+import io.lockstep.settlement.cql.CoverageTracker;
+import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.cql.Table;
+
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides which expected rows and cells the store must hold. Rows expire, and a store that an earlier release created
+ * lacks the older rows of some tables. Single-threaded.
+ */
+final class RowPresencePolicy
+{
+    /** Allows for clock skew. */
+    private static final long RETENTION_MARGIN_MS = TimeUnit.HOURS.toMillis(1);
+    private static final Set<Table> SUMS = Set.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS);
+    private static final Coverage COMPLETE = new Coverage(1, Long.MIN_VALUE);
+    private static final Coverage UNKNOWN = new Coverage(Long.MAX_VALUE, Long.MAX_VALUE);
+
+    private final Map<RecordKind, Long> retentionMs = new EnumMap<>(RecordKind.class);
+    private final Map<String, Coverage> coverages = new HashMap<>();
+    private final Set<String> addedColumns = new HashSet<>();
+    private final Set<TableGroup> omittedGroups = EnumSet.noneOf(TableGroup.class);
+    private final LongSupplier clockMs;
+
+    /** A row of history_progress: the first event from which a table group is complete. */
+    private record Coverage(long sinceSeq, long sinceMs)
+    {
+    }
+
+    /** Creates the scope of a store without retention. */
+    RowPresencePolicy()
+    {
+        clockMs = System::currentTimeMillis;
+    }
+
+    RowPresencePolicy(final SettlementConfiguration configuration, final LongSupplier clockMs)
+    {
+        this.clockMs = clockMs;
+        omittedGroups.addAll(configuration.cqlOmittedGroups());
+        for (final RecordKind kind : RecordKind.values())
+        {
+            retentionMs.put(kind, TimeUnit.SECONDS.toMillis(configuration.cqlRetentionSeconds(kind)));
+        }
+    }
+
+    void onCoverage(final Fields row)
+    {
+        // Until the first event is written, since_at is null or left over from an earlier period.
+        final long sinceSeq = row.number("since_seq");
+        final boolean hasBegun = null != row.get("since_at") && sinceSeq <= row.number("event_seq");
+        coverages.put(row.text("id"), new Coverage(sinceSeq, hasBegun ? row.number("since_at") : Long.MAX_VALUE));
+    }
+
+    boolean isOmitted(final TableGroup group)
+    {
+        return omittedGroups.contains(group);
+    }
+
+    /** Records that an upgrade has added this {@code table.column}, so older rows may lack it. */
+    void onAddedColumn(final String name)
+    {
+        addedColumns.add(name);
+    }
+
+    boolean expires(final Table table)
+    {
+        return 0 != retentionMs.getOrDefault(table.kind(), 0L);
+    }
+
+    private boolean mayHaveExpired(final Table table, final long writtenMs)
+    {
+        return expires(table) && writtenMs + retentionMs.get(table.kind()) - RETENTION_MARGIN_MS < clockMs.getAsLong();
+    }
+
+    private Coverage coverage(final String id)
+    {
+        return coverages.getOrDefault(id, UNKNOWN);
+    }
+
+    /** Returns whether the row's events fall within its table's coverage. */
+    private boolean isCovered(final ExpectedRow row)
+    {
+        final Coverage sums = coverage(CoverageTracker.SUMS);
+        return switch (row.table())
+        {
+            case MARKET_TRADES, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, FILLED_BUCKETS ->
+                row.lastSeq() >= coverage(CqlSink.MAIN).sinceSeq;
+            case DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS -> row.firstSeq() >= sums.sinceSeq;
+            case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS -> sums.sinceSeq <= 1 || row.beginMs() > sums.sinceMs;
+            // The coverage rows of orders and ledger exist only in a store that has ever omitted those tables.
+            case ORDERS, ORDER_HISTORY, USER_TRADES, ORDER_LISTS, TRAILING_STOPS ->
+                row.firstSeq() >= coverages.getOrDefault(CoverageTracker.ORDERS, COMPLETE).sinceSeq;
+            case BALANCE_LEDGER ->
+                row.firstSeq() >= coverages.getOrDefault(CoverageTracker.LEDGER, COMPLETE).sinceSeq;
+            default -> true;
+        };
+    }
+
+    boolean isRequired(final ExpectedRow row)
+    {
+        return isCovered(row) && isComparable(row) && !mayHaveExpired(row.table(), row.lastMs());
+    }
+
+    /** The bridge derives some rows from stored ones. Such a row is undefined if its input may have been absent. */
+    boolean isComparable(final ExpectedRow row)
+    {
+        if (SUMS.contains(row.table()) || Table.DEPOSITS_AND_WITHDRAWALS == row.table())
+        {
+            return isCovered(row) && !mayHaveExpired(row.table(), row.beginMs());
+        }
+        return !TableCheck.MUTABLE.contains(row.table()) || isCovered(row);
+    }
+
+    /**
+     * Returns whether a cell may be null: it has expired before the rest of its row, or an upgrade added its column.
+     */
+    boolean mayLack(final ExpectedRow row, final String column)
+    {
+        return row.firstSeq() != row.lastSeq() && mayHaveExpired(row.table(), row.beginMs()) ||
+            addedColumns.contains(row.table().cqlName() + '.' + column);
+    }
+}

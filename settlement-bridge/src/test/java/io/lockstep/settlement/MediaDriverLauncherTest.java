@@ -1,0 +1,70 @@
+package io.lockstep.settlement;
+
+import io.aeron.CncFileDescriptor;
+import io.aeron.driver.MediaDriver;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+@Timeout(60)
+class MediaDriverLauncherTest
+{
+    @Test
+    void shouldUseADriverThatRunsButNotWhatAKilledOneLeft(@TempDir final Path folder) throws IOException
+    {
+        final Path running = folder.resolve("running");
+        final Path killed = folder.resolve("killed");
+        try (MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(running.toString()))
+        {
+            assertNotNull(driver, "nothing ran there");
+            assertNull(MediaDriverLauncher.launchUnlessRunning(running.toString()), "one runs there");
+            // A moment of a driver's life, as kill -9 leaves it: its heartbeat is of just now, and stays that.
+            Files.createDirectory(killed);
+            Files.copy(running.resolve(CncFileDescriptor.CNC_FILE), killed.resolve(CncFileDescriptor.CNC_FILE));
+            try (MediaDriver another = MediaDriverLauncher.launchUnlessRunning(killed.toString()))
+            {
+                assertNotNull(another, "none runs there any more");
+            }
+        }
+    }
+
+    /** No waiting for a heartbeat: the first driver's heart still beats here, and yet it counts as dead. */
+    @Test
+    void shouldKnowItsOwnDriverOfBeforeForDead(@TempDir final Path folder) throws IOException
+    {
+        final Path own = Files.createDirectory(folder.resolve("own"));
+        final Path another = Files.createDirectory(folder.resolve("another"));
+        final String aeronDir = folder.resolve("driver").toString();
+        try (MediaDriver first = MediaDriverLauncher.launchUnlessRunning(aeronDir, own))
+        {
+            assertNotNull(first, "nothing ran there");
+            assertNull(MediaDriverLauncher.launchUnlessRunning(aeronDir, another), "somebody else's driver runs there");
+            try (MediaDriver second = MediaDriverLauncher.launchUnlessRunning(aeronDir, own))
+            {
+                assertNotNull(second, "whoever owns the folder had started the first, and starts again");
+            }
+        }
+    }
+
+    /** It had made its file, and written nothing or only zeros. */
+    @Test
+    void shouldStartWhereADriverWasKilledWhileItBegan(@TempDir final Path folder) throws IOException
+    {
+        for (final int length : new int[]{1, 1 << 20})
+        {
+            final Path aeronDir = Files.createDirectory(folder.resolve("driver-" + length));
+            Files.write(aeronDir.resolve(CncFileDescriptor.CNC_FILE), new byte[length]);
+            try (MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir.toString()))
+            {
+                assertNotNull(driver, length + " bytes");
+            }
+        }
+    }
+}
