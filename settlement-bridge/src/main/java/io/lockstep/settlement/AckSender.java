@@ -5,6 +5,10 @@ import io.lockstep.client.ExchangeListener;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.StoppableLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,6 +6,8 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.settlement.sink.SinkRunner;
+import io.lockstep.settlement.sink.SinkStatus;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.nio.file.Path;

@@ -2,6 +2,9 @@ package io.lockstep.settlement;
 
 import io.lockstep.settlement.operations.BalanceOperationsConsumer;
 import io.lockstep.settlement.operations.OperationCounts;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.StoppableLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

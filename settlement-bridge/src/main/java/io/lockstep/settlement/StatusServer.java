@@ -5,6 +5,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.SinkRunner;
+import io.lockstep.settlement.sink.SinkStatus;
 
 import java.io.IOException;
 import java.io.OutputStream;

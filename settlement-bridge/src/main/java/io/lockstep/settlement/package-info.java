@@ -1,10 +1,13 @@
 /**
- * The settlement bridge: the recorded event stream, journaled and written to Kafka and a CQL store, exactly once in
- * effect.
+ * The settlement bridge's process. It journals the cluster's event stream, and writes it to Kafka and a CQL store
+ * exactly once in effect.
  * <pre>
- *   EventTail ──► EventJournal ──┬──► KafkaSink   position: tail of engine.outputs
- *   (client)     (a cache)       └──► CqlSink     position: settlement_progress
+ *   EventSource ──► EventJournal ──┬──► KafkaSink   position: last record of engine.outputs
+ *   (archives)      (a cache)      └──► CqlSink     position: settlement_progress
  * </pre>
- * Each sink keeps its position in the store it writes, so the bridge has no offset file that could disagree with it.
+ * Each sink keeps its position in the store that it writes, so no offset file can disagree with a store.
+ * <p>
+ * The packages depend on each other in one direction: source, journal, sink, then kafka and cql, and on top of those
+ * operations, the tools and this package.
  */
 package io.lockstep.settlement;

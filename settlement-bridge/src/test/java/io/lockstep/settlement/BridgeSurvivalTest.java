@@ -1,5 +1,6 @@
 package io.lockstep.settlement;
 
+import io.lockstep.settlement.sink.StoppableLoop;
 import io.lockstep.testing.Await;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.utils.BufferSupplier;

@@ -37,6 +37,7 @@ import io.lockstep.sbe.event.OrderReducedEncoder;
 import io.lockstep.sbe.event.OrderReplacedEncoder;
 import io.lockstep.sbe.event.OrderTriggeredEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;

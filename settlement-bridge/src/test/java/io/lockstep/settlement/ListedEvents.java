@@ -3,6 +3,8 @@ package io.lockstep.settlement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.settlement.source.EventSource;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
 

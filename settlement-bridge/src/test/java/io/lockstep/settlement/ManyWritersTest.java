@@ -5,6 +5,8 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.settlement.cql.CassandraProcess;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.Check;
 import io.lockstep.settlement.verify.EventModel;
 import io.lockstep.settlement.verify.StoreCheck;

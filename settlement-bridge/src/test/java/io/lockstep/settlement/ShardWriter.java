@@ -3,6 +3,11 @@ package io.lockstep.settlement;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.KeyRange;
 import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkCommands;
+import io.lockstep.settlement.sink.SinkRunner;
+import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

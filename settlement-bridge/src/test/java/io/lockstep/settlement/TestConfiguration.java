@@ -1,5 +1,7 @@
 package io.lockstep.settlement;
 
+import io.lockstep.settlement.sink.SettlementConfiguration;
+
 import java.util.Properties;
 
 /**

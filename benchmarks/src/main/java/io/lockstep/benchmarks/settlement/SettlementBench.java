@@ -1,11 +1,10 @@
 package io.lockstep.benchmarks.settlement;
 
-import io.lockstep.settlement.EventSink;
-import io.lockstep.settlement.RunningSink;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkStatus;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.kafka.KafkaSink;
+import io.lockstep.settlement.sink.EventSink;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkStatus;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

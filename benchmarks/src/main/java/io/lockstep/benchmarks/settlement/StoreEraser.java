@@ -2,11 +2,11 @@ package io.lockstep.benchmarks.settlement;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkStatus;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.PagedRows;
 import io.lockstep.settlement.kafka.KafkaSink;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkStatus;
 
 import java.time.Duration;
 

@@ -3,11 +3,10 @@ package io.lockstep.benchmarks.settlement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.TradeDecoder;
-import io.lockstep.settlement.EventSink;
-import io.lockstep.settlement.RunningSink;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkPosition;
-import io.lockstep.settlement.SinkStatus;
+import io.lockstep.settlement.sink.EventSink;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

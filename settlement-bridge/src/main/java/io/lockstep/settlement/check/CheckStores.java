@@ -1,8 +1,8 @@
 package io.lockstep.settlement.check;
 
-import io.lockstep.settlement.ConfigurationLoader;
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.NativeCodecs;
+import io.lockstep.settlement.sink.ConfigurationLoader;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.util.Arrays;
 import java.util.List;

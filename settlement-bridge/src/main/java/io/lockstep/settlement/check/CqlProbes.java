@@ -8,13 +8,13 @@ import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.lockstep.settlement.RecordKind;
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.PagedRows;
 import io.lockstep.settlement.cql.RetentionValidator;
 import io.lockstep.settlement.cql.RowMapper;
 import io.lockstep.settlement.cql.TableDefinition;
+import io.lockstep.settlement.sink.RecordKind;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.math.BigInteger;
 import java.time.Instant;

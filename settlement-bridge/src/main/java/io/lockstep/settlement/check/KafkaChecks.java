@@ -1,8 +1,8 @@
 package io.lockstep.settlement.check;
 
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.BrokerProbes;
 import io.lockstep.settlement.kafka.KafkaClients;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.clients.admin.Admin;
 
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.lockstep.settlement.check;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.DdlRunner;
 import io.lockstep.settlement.cql.KeyspaceProvisioner;
 import io.lockstep.settlement.cql.TableDefinition;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,9 +2,9 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.client.event.EventView;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.TableGroup;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.TableGroup;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.cql.Statement;
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.client.event.EventView;
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.time.Instant;
 

@@ -5,7 +5,7 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
-import io.lockstep.settlement.SinkHaltedException;
+import io.lockstep.settlement.sink.SinkHaltedException;
 
 import java.math.BigInteger;
 import java.util.ArrayList;

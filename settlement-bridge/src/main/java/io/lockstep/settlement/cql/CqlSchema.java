@@ -5,9 +5,9 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
-import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkHaltedException;
+import io.lockstep.settlement.sink.ConfigurationException;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,7 +10,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.StoreAccess;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.cql;
 
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkHaltedException;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -3,9 +3,9 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
-import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.RecordKind;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.ConfigurationException;
+import io.lockstep.settlement.sink.RecordKind;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.sbe.event.EventHeaderDecoder;
-import io.lockstep.settlement.SinkHaltedException;
+import io.lockstep.settlement.sink.SinkHaltedException;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -31,9 +31,9 @@ import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkPosition;
-import io.lockstep.settlement.TableGroup;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.TableGroup;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -107,7 +107,8 @@ public final class RowMapper
     /**
      * Returns the rows of consecutive events, without the progress row. The list is valid until the next call.
      *
-     * @throws io.lockstep.settlement.SinkHaltedException when an event holds a value that this version does not know.
+     * @throws io.lockstep.settlement.sink.SinkHaltedException when an event holds a value that this version does not
+     * know.
      */
     public List<Row> map(final List<SettlementEvent> batch)
     {

@@ -11,8 +11,8 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
-import io.lockstep.settlement.RecordKind;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.RecordKind;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Statement;
-import io.lockstep.settlement.SinkHaltedException;
-import io.lockstep.settlement.SinkStatus;
+import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.sink.SinkStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

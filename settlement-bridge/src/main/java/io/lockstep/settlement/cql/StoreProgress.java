@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.Checkpoint;
-import io.lockstep.settlement.SinkPosition;
+import io.lockstep.settlement.sink.SinkPosition;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.cql;
 
-import io.lockstep.settlement.SinkPosition;
+import io.lockstep.settlement.sink.SinkPosition;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

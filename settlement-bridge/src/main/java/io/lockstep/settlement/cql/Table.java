@@ -1,7 +1,7 @@
 package io.lockstep.settlement.cql;
 
-import io.lockstep.settlement.RecordKind;
-import io.lockstep.settlement.TableGroup;
+import io.lockstep.settlement.sink.RecordKind;
+import io.lockstep.settlement.sink.TableGroup;
 
 import java.util.ArrayList;
 import java.util.HashMap;

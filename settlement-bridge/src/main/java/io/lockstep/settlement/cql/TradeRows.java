@@ -5,7 +5,7 @@ import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.event.TradeDecoder;
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.HashMap;
 import java.util.List;

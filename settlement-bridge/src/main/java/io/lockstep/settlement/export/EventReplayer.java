@@ -3,10 +3,10 @@ package io.lockstep.settlement.export;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
-import io.lockstep.settlement.ClusterEventSource;
-import io.lockstep.settlement.EventSource;
-import io.lockstep.settlement.MediaDriverLauncher;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.source.ClusterEventSource;
+import io.lockstep.settlement.source.EventSource;
+import io.lockstep.settlement.source.MediaDriverLauncher;
 import io.lockstep.settlement.verify.ArchivedNode;
 import org.agrona.CloseHelper;
 

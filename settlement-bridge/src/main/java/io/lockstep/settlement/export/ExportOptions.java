@@ -1,6 +1,6 @@
 package io.lockstep.settlement.export;
 
-import io.lockstep.settlement.ConfigurationException;
+import io.lockstep.settlement.sink.ConfigurationException;
 
 import java.util.Map;
 import java.util.Properties;

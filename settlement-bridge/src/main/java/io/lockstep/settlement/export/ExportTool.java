@@ -1,7 +1,7 @@
 package io.lockstep.settlement.export;
 
-import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.ConfigurationException;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.io.IOException;
 import java.io.InputStream;

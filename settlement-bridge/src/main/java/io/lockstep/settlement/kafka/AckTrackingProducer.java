@@ -1,7 +1,7 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settlement.SinkHaltedException;
-import io.lockstep.settlement.SinkStatus;
+import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.sink.SinkStatus;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -1,7 +1,7 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkStatus;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkStatus;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;

@@ -2,7 +2,7 @@ package io.lockstep.settlement.kafka;
 
 import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.StoreAccess;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.common.config.TopicConfig;
 
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.IoUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkHaltedException;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;

@@ -1,8 +1,8 @@
 package io.lockstep.settlement.liabilities;
 
-import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.export.EventReplayer;
+import io.lockstep.settlement.sink.ConfigurationException;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

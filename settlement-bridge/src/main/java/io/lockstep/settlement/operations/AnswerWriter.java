@@ -1,6 +1,5 @@
 package io.lockstep.settlement.operations;
 
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.BrokerClock;
 import io.lockstep.settlement.kafka.EndOffsetResolver;
 import io.lockstep.settlement.kafka.KafkaClients;
@@ -8,6 +7,7 @@ import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.kafka.TopicTailReader;
 import io.lockstep.settlement.kafka.WaitListener;
 import io.lockstep.settlement.operations.BalanceOperationsConsumer.FailPoint;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -1,9 +1,9 @@
 package io.lockstep.settlement.operations;
 
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.kafka.TopicProvisioner;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;

@@ -10,7 +10,7 @@ import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -5,8 +5,8 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.sbe.EventStream;
-import io.lockstep.settlement.ClusterEventSource;
-import io.lockstep.settlement.EventSource;
+import io.lockstep.settlement.source.ClusterEventSource;
+import io.lockstep.settlement.source.EventSource;
 import org.agrona.collections.LongArrayList;
 
 import java.nio.file.Path;

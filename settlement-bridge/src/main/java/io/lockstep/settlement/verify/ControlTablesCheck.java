@@ -1,9 +1,9 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.TableGroup;
 import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.sink.TableGroup;
 
 import java.util.HashMap;
 import java.util.HashSet;

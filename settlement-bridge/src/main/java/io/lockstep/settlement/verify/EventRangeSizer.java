@@ -1,6 +1,6 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.ConfigurationException;
+import io.lockstep.settlement.sink.ConfigurationException;
 
 /** Sizes a range of events to fit the heap. The expected rows of a range stay in memory until they are compared. */
 final class EventRangeSizer

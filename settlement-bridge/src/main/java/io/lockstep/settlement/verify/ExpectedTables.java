@@ -1,7 +1,7 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.RecordKind;
 import io.lockstep.settlement.cql.Table;
+import io.lockstep.settlement.sink.RecordKind;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 

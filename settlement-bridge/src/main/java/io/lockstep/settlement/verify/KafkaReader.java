@@ -1,8 +1,8 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;

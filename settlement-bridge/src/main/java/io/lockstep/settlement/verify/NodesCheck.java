@@ -1,7 +1,7 @@
 package io.lockstep.settlement.verify;
 
 import io.lockstep.client.event.EventView;
-import io.lockstep.settlement.EventSource;
+import io.lockstep.settlement.source.EventSource;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.ConfigurationException;
+import io.lockstep.settlement.sink.ConfigurationException;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;

@@ -2,7 +2,7 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
-import io.lockstep.settlement.EventSource;
+import io.lockstep.settlement.source.EventSource;
 
 /** One node's recording of the event stream. */
 interface RecordedNode

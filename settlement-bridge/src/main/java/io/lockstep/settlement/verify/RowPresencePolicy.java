@@ -1,11 +1,11 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.RecordKind;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.TableGroup;
 import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.Table;
+import io.lockstep.settlement.sink.RecordKind;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.TableGroup;
 
 import java.util.EnumMap;
 import java.util.EnumSet;

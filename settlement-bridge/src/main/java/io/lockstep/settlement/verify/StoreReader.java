@@ -6,10 +6,10 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;

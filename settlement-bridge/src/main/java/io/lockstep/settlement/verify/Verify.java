@@ -1,9 +1,9 @@
 package io.lockstep.settlement.verify;
 
 import io.aeron.driver.MediaDriver;
-import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.MediaDriverLauncher;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.ConfigurationException;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.source.MediaDriverLauncher;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.ConfigurationLoader;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.ConfigurationException;
+import io.lockstep.settlement.sink.ConfigurationLoader;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.nio.file.Path;
 import java.util.HashMap;

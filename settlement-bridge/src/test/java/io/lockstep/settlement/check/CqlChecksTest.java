@@ -2,11 +2,11 @@ package io.lockstep.settlement.check;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.cql.PagedRows;
 import io.lockstep.settlement.cql.ScyllaDialect;
 import io.lockstep.settlement.cql.ScyllaProxy;
 import io.lockstep.settlement.cql.SecuredStore;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -1,13 +1,13 @@
 package io.lockstep.settlement.check;
 
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkHaltedException;
 import io.lockstep.settlement.TestCertificate;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.kafka.BrokerProbes;
 import io.lockstep.settlement.kafka.EmbeddedKafka;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.TopicProvisioner;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;

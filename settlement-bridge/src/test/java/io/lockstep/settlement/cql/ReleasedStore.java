@@ -1,8 +1,8 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkPosition;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -10,10 +10,10 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkHaltedException;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.WorkingOrders;
+import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.TestCertificate;
 import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Assumptions;
 

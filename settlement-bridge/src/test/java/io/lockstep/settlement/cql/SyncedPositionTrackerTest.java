@@ -1,7 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.client.Checkpoint;
-import io.lockstep.settlement.SinkPosition;
+import io.lockstep.settlement.sink.SinkPosition;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,8 +1,8 @@
 package io.lockstep.settlement.journal;
 
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkPosition;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.source.SettlementEvent;
 import net.openhft.chronicle.core.time.SetTimeProvider;
 import net.openhft.chronicle.queue.rollcycles.TestRollCycles;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settlement.SinkStatus;
+import io.lockstep.settlement.sink.SinkStatus;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.InvalidTimestampException;

@@ -1,12 +1,12 @@
 package io.lockstep.settlement.kafka;
 
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkHaltedException;
-import io.lockstep.settlement.SinkPosition;
-import io.lockstep.settlement.SinkStatus;
 import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;

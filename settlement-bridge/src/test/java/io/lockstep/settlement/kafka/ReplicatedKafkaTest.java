@@ -1,11 +1,11 @@
 package io.lockstep.settlement.kafka;
 
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkHaltedException;
-import io.lockstep.settlement.SinkStatus;
 import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.KafkaException;

@@ -2,7 +2,7 @@ package io.lockstep.settlement.kafka;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLegs;
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;

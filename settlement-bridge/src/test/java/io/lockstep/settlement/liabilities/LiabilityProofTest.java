@@ -1,8 +1,8 @@
 package io.lockstep.settlement.liabilities;
 
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.export.RecordedEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.collections.Long2LongHashMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package io.lockstep.settlement.operations;
 
-import io.lockstep.settlement.SettlementConfiguration;
 import io.lockstep.settlement.TestCertificate;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.kafka.EmbeddedKafka;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.TopicProvisioner;
 import io.lockstep.settlement.operations.BalanceOperationsConsumer.FailPoint;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.verify.Check;
 import io.lockstep.settlement.verify.EventModel;
 import io.lockstep.settlement.verify.KafkaCheck;

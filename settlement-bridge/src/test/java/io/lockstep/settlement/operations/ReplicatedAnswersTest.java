@@ -1,12 +1,12 @@
 package io.lockstep.settlement.operations;
 
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SinkStatus;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.kafka.KafkaSink;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.kafka.ThreeBrokers;
 import io.lockstep.settlement.kafka.TopicAssertions;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.testing.TestPrincipals;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;

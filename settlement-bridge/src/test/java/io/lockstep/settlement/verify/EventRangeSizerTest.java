@@ -1,6 +1,6 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.ConfigurationException;
+import io.lockstep.settlement.sink.ConfigurationException;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -3,11 +3,11 @@ package io.lockstep.settlement.verify;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.time.Instant;
 import java.util.ArrayList;

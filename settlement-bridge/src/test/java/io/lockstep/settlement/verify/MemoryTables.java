@@ -1,12 +1,12 @@
 package io.lockstep.settlement.verify;
 
 import io.lockstep.client.event.EventView;
-import io.lockstep.settlement.SettlementEvent;
-import io.lockstep.settlement.SinkPosition;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.Row;
 import io.lockstep.settlement.cql.RowMapper;
 import io.lockstep.settlement.cql.Table;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
-import io.lockstep.settlement.ConfigurationException;
-import io.lockstep.settlement.EventSource;
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.sink.ConfigurationException;
+import io.lockstep.settlement.source.EventSource;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

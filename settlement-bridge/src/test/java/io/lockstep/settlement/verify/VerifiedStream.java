@@ -1,6 +1,6 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.SettlementEvent;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.Collection;
 import java.util.List;

@@ -6,11 +6,11 @@ import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.client.event.ReferenceData;
 import io.lockstep.settlement.EventStreamFixture;
-import io.lockstep.settlement.SettlementConfiguration;
-import io.lockstep.settlement.SettlementEvent;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.kafka.BalanceEventJson;
 import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 

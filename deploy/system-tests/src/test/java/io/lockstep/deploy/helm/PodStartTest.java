@@ -7,7 +7,7 @@ import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.node.NodeConfiguration;
-import io.lockstep.settlement.SettlementConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

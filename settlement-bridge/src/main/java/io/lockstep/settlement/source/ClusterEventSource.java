@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.source;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;

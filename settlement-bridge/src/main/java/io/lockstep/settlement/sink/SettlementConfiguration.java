@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;

@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 /** The configuration is invalid. The message names the key and the rule that it breaks. */
 public final class ConfigurationException extends RuntimeException

@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 /** A failure that a retry cannot fix. The sink halts until an operator intervenes; the other sinks keep running. */
 public final class SinkHaltedException extends RuntimeException

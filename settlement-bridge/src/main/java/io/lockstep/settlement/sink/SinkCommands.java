@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +15,10 @@ import java.util.Locale;
  * Operator commands for one sink. Each command is a file in the journal directory, so it survives a restart and file
  * permissions control who may issue it.
  */
-final class SinkCommands
+public final class SinkCommands
 {
     /** The commands, each with the pattern that its file's content must match. */
-    enum Command
+    public enum Command
     {
         /** Stop writing until RESUME. */
         PAUSE("(?s).*", "a reason"),
@@ -46,7 +46,7 @@ final class SinkCommands
     private final Path directory;
     private final String sink;
 
-    SinkCommands(final Path directory, final String sink)
+    public SinkCommands(final Path directory, final String sink)
     {
         this.directory = directory;
         this.sink = sink;
@@ -57,7 +57,7 @@ final class SinkCommands
         return directory.resolve(sink + "." + command.name().toLowerCase(Locale.ROOT));
     }
 
-    void issue(final Command command, final String text) throws IOException
+    public void issue(final Command command, final String text) throws IOException
     {
         final Path unfinished = directory.resolve(sink + ".order");
         Files.writeString(unfinished, text);
@@ -65,7 +65,7 @@ final class SinkCommands
     }
 
     /** Returns the command's argument, or null if the command is not pending. A malformed command is deleted. */
-    String read(final Command command)
+    public String read(final Command command)
     {
         try
         {

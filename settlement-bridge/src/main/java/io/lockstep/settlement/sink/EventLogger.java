@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.BalanceChangedDecoder;

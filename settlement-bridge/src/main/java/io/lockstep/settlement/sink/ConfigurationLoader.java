@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,4 +1,6 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
+
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.source;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
@@ -49,7 +49,7 @@ public final class MediaDriverLauncher
      *
      * @param ownDir a directory that no other process uses; it stores the driver's id.
      */
-    static MediaDriver launchUnlessRunning(final String aeronDir, final Path ownDir) throws IOException
+    public static MediaDriver launchUnlessRunning(final String aeronDir, final Path ownDir) throws IOException
     {
         final Path file = ownDir.resolve(OWN_DRIVER);
         final String found = id(aeronDir);

@@ -1,10 +1,10 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** A loop that runs on its own daemon thread until it is stopped. Any thread may stop or close it. */
-abstract class StoppableLoop implements Runnable, AutoCloseable
+public abstract class StoppableLoop implements Runnable, AutoCloseable
 {
     private static final long GRACE_PERIOD_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
@@ -13,7 +13,7 @@ abstract class StoppableLoop implements Runnable, AutoCloseable
     private volatile boolean stopped;
     private volatile long stoppedNs;
 
-    StoppableLoop(final String threadName)
+    protected StoppableLoop(final String threadName)
     {
         thread = new Thread(this::runUntilStopped, threadName);
         thread.setDaemon(true);
@@ -28,7 +28,7 @@ abstract class StoppableLoop implements Runnable, AutoCloseable
         }
     }
 
-    final void start()
+    public final void start()
     {
         thread.start();
     }
@@ -36,7 +36,7 @@ abstract class StoppableLoop implements Runnable, AutoCloseable
     /**
      * Asks the loop to end without interrupting it, so that a batch in flight can finish and connections close cleanly.
      */
-    final void stop()
+    public final void stop()
     {
         if (!stopped)
         {
@@ -46,18 +46,18 @@ abstract class StoppableLoop implements Runnable, AutoCloseable
         LockSupport.unpark(thread);
     }
 
-    final boolean isStopped()
+    protected final boolean isStopped()
     {
         return stopped;
     }
 
-    final boolean isAlive()
+    public final boolean isAlive()
     {
         return thread.isAlive();
     }
 
     /** Sleeps for the duration, or until the loop is stopped. */
-    final void pause(final long durationNs)
+    protected final void pause(final long durationNs)
     {
         final long deadlineNs = System.nanoTime() + durationNs;
         for (long leftNs = durationNs; leftNs > 0 && !stopped; leftNs = deadlineNs - System.nanoTime())

@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 /** Classes of rows in the CQL store, each with its own retention period. */
 public enum RecordKind

@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import io.lockstep.metrics.Histogram;
 
@@ -125,18 +125,18 @@ public final class SinkStatus
         eventAges.record(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - eventTimeMs));
     }
 
-    long storedEvents()
+    public long storedEvents()
     {
         return storedEvents.get();
     }
 
-    long batches()
+    public long batches()
     {
         return batches.get();
     }
 
     /** Returns the histogram of event ages, sampled at the last event of each batch. */
-    Histogram eventAges()
+    public Histogram eventAges()
     {
         return eventAges;
     }

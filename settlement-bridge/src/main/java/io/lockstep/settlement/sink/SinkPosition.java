@@ -1,6 +1,7 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import io.lockstep.client.Checkpoint;
+import io.lockstep.settlement.source.SettlementEvent;
 
 /**
  * A sink's position in the event stream, as recorded in its store.

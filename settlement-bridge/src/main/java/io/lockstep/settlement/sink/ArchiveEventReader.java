@@ -1,7 +1,9 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
+import io.lockstep.settlement.source.EventSource;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.source;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;

@@ -1,6 +1,7 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import io.lockstep.settings.testing.ConfigurationPage;
+import io.lockstep.settlement.TestConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

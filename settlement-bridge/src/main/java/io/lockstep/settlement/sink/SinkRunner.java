@@ -1,4 +1,4 @@
-package io.lockstep.settlement;
+package io.lockstep.settlement.sink;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.TailHaltedException;
@@ -8,6 +8,8 @@ import io.lockstep.idle.Sleeper;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.journal.JournalDamagedException;
+import io.lockstep.settlement.source.EventSource;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.CloseHelper;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.slf4j.Logger;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
  * Runs one sink: reads the journal from the sink's position and writes it in batches. After a transient failure it
  * reopens the sink and resumes from the position recorded in the store.
  */
-final class SinkRunner extends StoppableLoop
+public final class SinkRunner extends StoppableLoop
 {
     /** States of the runner's loop. */
     private enum Stage
@@ -111,7 +113,7 @@ final class SinkRunner extends StoppableLoop
      * @param journalDamaged called with the reason when the journal must be rebuilt.
      * @param maxEvents maximum events per batch.
      */
-    SinkRunner(
+    public SinkRunner(
         final EventSink sink,
         final SinkStatus status,
         final EventJournal journal,
@@ -132,12 +134,12 @@ final class SinkRunner extends StoppableLoop
         this.maxEvents = maxEvents;
     }
 
-    SinkStatus status()
+    public SinkStatus status()
     {
         return status;
     }
 
-    String name()
+    public String name()
     {
         return sink.name();
     }

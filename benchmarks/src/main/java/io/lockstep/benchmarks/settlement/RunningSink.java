@@ -1,14 +1,18 @@
-package io.lockstep.settlement;
+package io.lockstep.benchmarks.settlement;
 
 import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.EventSink;
+import io.lockstep.settlement.sink.SinkCommands;
+import io.lockstep.settlement.sink.SinkRunner;
+import io.lockstep.settlement.sink.SinkStatus;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Drives a sink from a journal with the bridge's own {@link SinkRunner}, for benchmarks. It is in the bridge's package
- * to reach package-private classes. Any thread may read its position.
+ * Drives a sink from a journal with the bridge's own {@link SinkRunner}, for benchmarks. Any thread may read its
+ * position.
  */
 public final class RunningSink implements AutoCloseable
 {
