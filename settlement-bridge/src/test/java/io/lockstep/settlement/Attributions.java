@@ -2,7 +2,7 @@ package io.lockstep.settlement;
 
 import io.lockstep.sbe.event.CommandAttributedEncoder;
 
-/** Adds to a stream who asked for a command. */
+/** Appends CommandAttributed events, which name a command's requester, to a fixture's stream. */
 public final class Attributions
 {
     private Attributions()

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The bridge's real main class in a process of its own. Its peers are sockets of this test that never answer. */
+/** Runs the bridge's main class in a child process. Its peers are test sockets that never respond. */
 @Tag("system")
 @Timeout(120)
 final class BridgeSurvivalTest

@@ -47,8 +47,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A small exchange that writes valid event streams: real codecs, real chain, real positions, money that adds up. BTC
- * (1) and USDT (2) with 8 decimals, BTC_USDT (1) with price scale 2 and quantity scale 6.
+ * Generates valid event streams with the real codecs, hash chain and positions, and consistent balances. It has the
+ * assets BTC (1) and USDT (2) with 8 decimals, and BTC_USDT (1) with price scale 2 and quantity scale 6.
  */
 public final class EventStreamFixture
 {

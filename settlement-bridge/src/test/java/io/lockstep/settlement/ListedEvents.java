@@ -8,11 +8,7 @@ import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
 
-/**
- * A cluster that is a list of events. More may be added while it is read.
- *
- * @param events from the first on.
- */
+/** An event source backed by a list, which starts at event 1 and may grow while it is read. */
 record ListedEvents(List<SettlementEvent> events) implements EventSource
 {
     @Override

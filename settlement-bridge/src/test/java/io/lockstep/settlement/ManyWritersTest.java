@@ -31,8 +31,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * Two bridges divide the work of one store. One dies and comes back, and another takes its part for its own. They are
- * real processes on a real Cassandra; skipped, with the reason, where none can be started.
+ * Two bridge processes write the shards of one real Cassandra. Tests failover and the handback of a shard. Skipped,
+ * with the reason, where Cassandra cannot start.
  */
 @Tag("system")
 @Timeout(900)

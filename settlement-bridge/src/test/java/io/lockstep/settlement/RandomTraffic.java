@@ -9,7 +9,7 @@ import io.lockstep.sbe.common.Side;
 
 import java.util.Random;
 
-/** Random commands on the fixture's exchange, every kind of event among them. */
+/** Runs random commands on an {@link EventStreamFixture}, covering every event type. */
 public final class RandomTraffic
 {
     private static final int ACCOUNTS = 8;

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process that writes to the CQL store as a bridge does. Its events are those of a fixture, up to the number in a
- * file. Runs until it is killed.
+ * A child process that writes a fixture's events to the CQL store as a bridge does, up to the eventSeq in a file. It
+ * runs until it is killed.
  */
 final class ShardWriter
 {

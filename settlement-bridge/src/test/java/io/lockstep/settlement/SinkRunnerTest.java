@@ -32,9 +32,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Tail, journal and sinks together, with stores in memory and a cluster in a list.
- */
+/** Tests tail, journal and sink runners together, with in-memory stores and an in-memory event source. */
 @Timeout(60)
 class SinkRunnerTest
 {

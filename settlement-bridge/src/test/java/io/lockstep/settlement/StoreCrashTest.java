@@ -30,9 +30,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * A real Cassandra that has acknowledged rows, is killed, and comes back without them: the rows must come back too.
- */
+/** Kills a real Cassandra so that it loses acknowledged rows. The sink must write them again. */
 @Tag("system")
 @Timeout(300)
 class StoreCrashTest

@@ -37,8 +37,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * A long stream through the journal into a real Kafka and a real Cassandra, which the verifier then reads. Sinks die on
- * the way. Prints the rate; {@code -Dbridge.events=100000} makes it a measurement.
+ * Writes a long stream through the journal into a real Kafka and Cassandra, with injected sink failures, and verifies
+ * both stores. Prints the rate; {@code -Dbridge.events=100000} makes it a measurement.
  */
 @Tag("system")
 @Timeout(300)

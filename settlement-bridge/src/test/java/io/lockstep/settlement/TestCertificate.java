@@ -8,12 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
 
-/**
- * A certificate for 127.0.0.1 that has signed itself.
- *
- * @param keystore with its private key, PKCS12.
- * @param pemFile  with the certificate alone.
- */
+/** A self-signed certificate for 127.0.0.1, as a PKCS12 keystore with its private key and as a PEM file without. */
 public record TestCertificate(Path keystore, Path pemFile)
 {
     /** Of every keystore. */

@@ -13,7 +13,7 @@ import io.lockstep.settlement.EventStreamFixture.Order;
 
 import static io.lockstep.settlement.EventStreamFixture.NONE;
 
-/** Adds lists to a stream of which an order waits for another to be filled. */
+/** Appends order lists to a fixture's stream, in which a pending order waits for a working order to fill. */
 public final class WorkingOrders
 {
     private WorkingOrders()

@@ -25,7 +25,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** Against a store that acknowledges each statement when the test says so. Batches have ten events. */
+/** Uses a fake store whose acknowledgements the test controls. Batches have ten events. */
 @Timeout(30)
 class BacklogWriterTest implements BacklogWriter.Target
 {

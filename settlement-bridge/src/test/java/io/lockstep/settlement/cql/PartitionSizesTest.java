@@ -14,7 +14,7 @@ import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** How large partitions get when 100 million trades are made in a day. The manual shows the figures. */
+/** Computes the partition sizes at 100 million trades a day, which the manual lists. */
 class PartitionSizesTest
 {
     private static final int TRADES_A_DAY = 100_000_000;

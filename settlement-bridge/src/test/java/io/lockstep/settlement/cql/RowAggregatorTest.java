@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Candles, statistics of days, and deposits and withdrawals with their state. */
+/** Tests candles, daily statistics, and the state of deposits and withdrawals. */
 class RowAggregatorTest
 {
     private static final Set<Table> SUMS = EnumSet.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS);

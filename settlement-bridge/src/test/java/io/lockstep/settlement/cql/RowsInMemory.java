@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What a store holds after rows were written to it: of each cell the one with the highest timestamp. */
+/** An in-memory store with CQL's last-write-wins rule: each cell keeps the value with the highest timestamp. */
 final class RowsInMemory implements RowReader
 {
     private final Map<RowKey, Row> rows = new HashMap<>();

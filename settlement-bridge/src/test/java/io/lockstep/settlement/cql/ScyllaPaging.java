@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Pages as ScyllaDB may, at its worst: a result starts with two empty pages, its other pages are short, and an empty
- * one follows each. The paging state is the count of empty pages still to come, then Cassandra's own state.
+ * Imitates ScyllaDB's worst-case paging: a result starts with two empty pages, its other pages are short, and an empty
+ * page follows each.
  *
  * @param emptyPages to send before the next rows.
- * @param upstream   Cassandra's paging state; null at the start.
+ * @param upstream Cassandra's paging state; null at the start.
  */
 record ScyllaPaging(int emptyPages, ByteBuffer upstream)
 {

@@ -33,9 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Against a simulated store that fails as told.
- */
+/** Uses a simulated store with injected failures. */
 @Timeout(30)
 class StatementRunnerTest
 {

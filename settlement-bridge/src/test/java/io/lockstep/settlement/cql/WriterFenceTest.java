@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Who may write a part, with a store and a clock that the test moves. */
+/** Tests the writer lease of a shard, with an in-memory lease table and a manual clock. */
 class WriterFenceTest
 {
     private static final KeyRange PART = new KeyRange(1, 2);

@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** A real broker that talks with those who have a password, over TLS. */
+/** Uses a real broker that requires SASL authentication over TLS. */
 @Tag("system")
 @Timeout(120)
 class SecuredKafkaTest

@@ -62,8 +62,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * A real broker and a real node: what becomes of records, whatever is repeated and whatever dies. The bridge has the
- * documented rights only, its clock is a minute slow, and the answers are read with Kafka's default isolation.
+ * Tests exactly-once answers under duplicates and crashes, with a real broker and a real node. The bridge has only the
+ * documented permissions, its clock is a minute slow, and answers are read with Kafka's default isolation.
  */
 @Tag("system")
 @Timeout(300)

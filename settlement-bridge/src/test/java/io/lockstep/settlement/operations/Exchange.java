@@ -16,9 +16,7 @@ import java.util.function.ToLongFunction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * A real node with two assets, and an administrator who waits for each answer. One thread.
- */
+/** A real node with two assets, and a blocking administrator client. Single-threaded. */
 final class Exchange implements ExchangeListener, AutoCloseable
 {
     private final TestCluster cluster = TestCluster.launch(1);

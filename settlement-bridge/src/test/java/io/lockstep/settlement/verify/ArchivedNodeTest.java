@@ -37,7 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A real archive that holds what a node records. */
+/** Reads events from a real Aeron archive. */
 @Tag("system")
 @Timeout(90)
 class ArchivedNodeTest

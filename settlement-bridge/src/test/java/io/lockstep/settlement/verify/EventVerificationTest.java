@@ -48,7 +48,7 @@ import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Each kind of event says something wrong once, and the check of that name finds it. */
+/** Corrupts each event type in turn, and expects the matching check to fail. */
 @Timeout(30)
 class EventVerificationTest
 {

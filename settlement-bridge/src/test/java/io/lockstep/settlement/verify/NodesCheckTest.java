@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** One node at a time is not as it should be; the exit code hangs on what comes of it. */
+/** Makes one node at a time diverge, lag or fail, and checks the resulting verdict. */
 @Timeout(30)
 class NodesCheckTest
 {

@@ -46,7 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A real sink fills a real broker. Each part of a record is then damaged in a copy of its topics. */
+/** Fills a real broker with the real sink, then corrupts each part of a record in a copy of the topics. */
 @Tag("system")
 @Timeout(90)
 class TopicVerificationTest

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A source that does not answer is no difference, and no success. */
+/** An unreadable source counts neither as a difference nor as a success. */
 @Tag("system")
 @Timeout(60)
 class UnreadableStoreTest

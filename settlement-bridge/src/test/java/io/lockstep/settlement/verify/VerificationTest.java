@@ -21,9 +21,7 @@ import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Breaks one thing at a time and expects the check of that name, and no other, to go red.
- */
+/** Injects one fault at a time, and expects only the matching check to fail. */
 @Timeout(30)
 class VerificationTest
 {

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Set;
 
-/** Makes a cell wrong, as slightly as its type allows. */
+/** Produces the smallest wrong value that a cell's type allows. */
 final class WrongValues
 {
     /** No event determines these, so only their absence is wrong. */
