@@ -35,7 +35,7 @@ final class SyncedPositionTracker
      * Records an acknowledged position, and returns whether the fsynced position has advanced.
      *
      * @param heldNs a time at which the store had acknowledged it.
-     * @param soundUntilNs time up to which no node is known to have crashed.
+     * @param soundUntilNs no node has crashed up to this time.
      */
     boolean advance(final SinkPosition held, final long heldNs, final long soundUntilNs)
     {

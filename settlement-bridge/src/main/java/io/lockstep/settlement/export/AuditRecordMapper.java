@@ -106,7 +106,7 @@ final class AuditRecordMapper implements RecordMapper
         orderEvents = 0;
     }
 
-    /** Starts a record if necessary: commands of older clients have no attribution event that would. */
+    /** Adds one change. It starts the record itself for commands of older clients, which have no attribution. */
     private void change(final EventView view, final String name, final Fields fields) throws IOException
     {
         if (null == out)
