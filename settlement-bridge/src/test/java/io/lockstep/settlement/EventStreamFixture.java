@@ -47,8 +47,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Generates valid event streams with the real codecs, hash chain and positions, and consistent balances. It has the
- * assets BTC (1) and USDT (2) with 8 decimals, and BTC_USDT (1) with price scale 2 and quantity scale 6.
+ * Generates valid event streams: real codecs, hash chain and positions, and consistent balances. The assets BTC (1) and
+ * USDT (2) have 8 decimals; BTC_USDT (1) has price scale 2 and quantity scale 6.
  */
 public final class EventStreamFixture
 {
@@ -114,9 +114,7 @@ public final class EventStreamFixture
         this(CHAIN_ID);
     }
 
-    /**
-     * @param chainId of the stream.
-     */
+    /** @param chainId of the stream. */
     public EventStreamFixture(final long chainId)
     {
         this.chainId = chainId;
