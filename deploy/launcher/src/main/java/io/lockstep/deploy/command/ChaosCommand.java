@@ -30,22 +30,22 @@ public final class ChaosCommand implements Runnable
     private static final String SEED = "Random seed that determines the faults. Default: any";
     private static final String DIR = "Instance directory; must be new or empty. Default: deploy/target/";
 
-    /** The options of {@code chaos settlement}. A fault count, the seed or the directory is null if not given. */
+    /** The options of {@code chaos settlement}. A fault count or the directory is null if not given. */
     public record SettlementOptions(
         boolean isShort, StoreLayout stores, int rounds, Integer bridgeKills, Integer kafkaFaults,
-        Integer databaseFaults, long minutes, Long seed, Path dir, PortOptions ports)
+        Integer databaseFaults, long minutes, long seed, Path dir, PortOptions ports)
     {
     }
 
-    /** The options of {@code chaos cluster}. The fault selection, the seed or the directory is null if not given. */
+    /** The options of {@code chaos cluster}. The fault selection or the directory is null if not given. */
     public record ClusterOptions(
-        boolean isShort, Map<String, Integer> only, long minutes, Long seed, Path dir, boolean isIsolated,
+        boolean isShort, Map<String, Integer> only, long minutes, long seed, Path dir, boolean isIsolated,
         boolean isControl, PortOptions ports)
     {
     }
 
-    /** The options of {@code chaos clients}. The seed or the directory is null if not given. */
-    public record ClientOptions(boolean isShort, Long seed, int seeds, Path dir, PortOptions ports)
+    /** The options of {@code chaos clients}. The directory is null if not given. */
+    public record ClientOptions(boolean isShort, long seed, int seeds, Path dir, PortOptions ports)
     {
     }
 
@@ -99,7 +99,7 @@ public final class ChaosCommand implements Runnable
         requireAtLeast(0, "--kafka-faults", kafkaFaults);
         requireAtLeast(0, "--database-faults", databaseFaults);
         return SystemTestLoader.run("io.lockstep.deploy.chaos.SettlementChaosRunner", spec, new SettlementOptions(
-            isShort, stores, rounds, bridgeKills, kafkaFaults, databaseFaults, minutes, seed, dir, ports));
+            isShort, stores, rounds, bridgeKills, kafkaFaults, databaseFaults, minutes, orRandom(seed), dir, ports));
     }
 
     @Command(name = "cluster", mixinStandardHelpOptions = true, sortOptions = false,
@@ -119,7 +119,7 @@ public final class ChaosCommand implements Runnable
         @Mixin final PortOptions ports)
     {
         return SystemTestLoader.run("io.lockstep.deploy.chaos.ClusterChaosRunner", spec,
-            new ClusterOptions(isShort, only, minutes, seed, dir, isIsolated, isControl, ports));
+            new ClusterOptions(isShort, only, minutes, orRandom(seed), dir, isIsolated, isControl, ports));
     }
 
     @Command(name = "clients", mixinStandardHelpOptions = true, sortOptions = false,
@@ -144,7 +144,12 @@ public final class ChaosCommand implements Runnable
                 spec.commandLine(), "--seeds: must be at most " + MAX_SEEDS + ", not " + seeds);
         }
         return SystemTestLoader.run("io.lockstep.deploy.checker.ClientChaosRunner", spec,
-            new ClientOptions(isShort, seed, seeds, dir, ports));
+            new ClientOptions(isShort, isShort && null == seed ? 1 : orRandom(seed), seeds, dir, ports));
+    }
+
+    private static long orRandom(final Long seed)
+    {
+        return null == seed ? System.nanoTime() & Integer.MAX_VALUE : seed;
     }
 
     private int servers(final String option, final int value)

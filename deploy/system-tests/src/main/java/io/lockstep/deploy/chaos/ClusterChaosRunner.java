@@ -63,7 +63,7 @@ public final class ClusterChaosRunner implements IntSupplier
             }
         }
         final TemporaryExchange own = new TemporaryExchange(sources, instance);
-        final long seed = null == options.seed() ? System.nanoTime() & Integer.MAX_VALUE : options.seed();
+        final long seed = options.seed();
         final Progress progress = new Progress(System.out);
         progress.say("seed " + seed);
         progress.say("starting three temporary nodes; log: " + own.log());

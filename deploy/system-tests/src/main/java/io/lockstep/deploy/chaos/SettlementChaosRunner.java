@@ -48,7 +48,7 @@ public final class SettlementChaosRunner implements IntSupplier
         {
             System.setProperty(CdsArchives.ALWAYS, "true");
         }
-        final long seed = null == options.seed() ? System.nanoTime() & Integer.MAX_VALUE : options.seed();
+        final long seed = options.seed();
         final Progress progress = new Progress(System.out);
         progress.say("seed " + seed);
         progress.say("starting a temporary exchange; log: " + own.log());

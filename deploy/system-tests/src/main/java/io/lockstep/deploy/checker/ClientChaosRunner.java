@@ -35,10 +35,9 @@ public final class ClientChaosRunner implements IntSupplier
         {
             TemporaryExchange.requireEmpty(spec, options.dir());
         }
-        final long seed = Objects.requireNonNullElse(
-            options.seed(), options.isShort() ? 1 : System.nanoTime() & Integer.MAX_VALUE);
         final Progress progress = new Progress(System.out);
         progress.say("starting a temporary exchange; log: " + own.log());
+        final long seed = options.seed();
         return own.use(InstanceSettings.create(options.ports().givenOrFree(), Profile.FAST), (exchange) ->
             new ClientChaos(instance, exchange, progress, options.isShort()).run(seed, options.seeds())) ? 0 : 1;
     }

@@ -158,7 +158,7 @@ class ReplicaFaultInjectorTest
         }
         run.exchange.kill("kafka3");
         final String message = assertThrows(CommandFailure.class, run::toEnd).getMessage();
-        assertTrue(message.startsWith("kafka3 has ended by itself"), message);
+        assertTrue(message.startsWith("kafka3 exited unexpectedly"), message);
     }
 
     @Test
