@@ -141,29 +141,29 @@ public final class SettlementBench implements Callable<Integer>
         }
     }
 
-    private RunningSink kafka(final TradeGenerator made)
+    private SinkDriver kafka(final TradeGenerator made)
     {
         final SinkStatus status = new SinkStatus();
         kafkaSink = new KafkaSink(configuration, status, WRITER);
         return run(kafkaSink, status, made);
     }
 
-    private RunningSink cql(final TradeGenerator made)
+    private SinkDriver cql(final TradeGenerator made)
     {
         final SinkStatus status = new SinkStatus();
         return run(new CqlSink(configuration, status, WRITER), status, made);
     }
 
-    private RunningSink run(final EventSink sink, final SinkStatus status, final TradeGenerator made)
+    private SinkDriver run(final EventSink sink, final SinkStatus status, final TradeGenerator made)
     {
-        return new RunningSink(
+        return new SinkDriver(
             sink, status, made.journal(), configuration.journalDir(), configuration.batchMaxEvents());
     }
 
     /** Empties a store, and starts its sink. */
     private interface Start
     {
-        RunningSink get() throws Exception;
+        SinkDriver get() throws Exception;
     }
 
     private void throughput() throws Exception
@@ -204,7 +204,7 @@ public final class SettlementBench implements Callable<Integer>
         StoreTraffic sent = StoreTraffic.NONE;
         for (int round = 1 - WARM_UP_ROUNDS; round <= rounds; round++)
         {
-            try (RunningSink sink = start.get())
+            try (SinkDriver sink = start.get())
             {
                 StatementCounter.count(0 == round);
                 sink.await(0);
@@ -258,8 +258,8 @@ public final class SettlementBench implements Callable<Integer>
         final TradeLatencyTracker tradeAges = new TradeLatencyTracker(rate * durationS);
         final TradeLatencyTracker cqlAges = new TradeLatencyTracker(rate * durationS);
         try (TradeGenerator made = new TradeGenerator(configuration.journalDir().resolve("rate-" + rate));
-            RunningSink kafka = kafka(made);
-            RunningSink cql = cql(made))
+            SinkDriver kafka = kafka(made);
+            SinkDriver cql = cql(made))
         {
             kafka.await(made.journal().lastEventSeq());
             cql.await(made.journal().lastEventSeq());
@@ -325,8 +325,8 @@ public final class SettlementBench implements Callable<Integer>
             System.out.printf(Locale.ROOT, "%,d orders, %,d events%n", backlogOrders, events);
             System.out.println("| after | Kafka: events | Cassandra: events | heap in use |");
             System.out.println("|---|---|---|---|");
-            try (RunningSink kafka = kafka(made);
-                RunningSink cql = cql(made))
+            try (SinkDriver kafka = kafka(made);
+                SinkDriver cql = cql(made))
             {
                 kafka.await(0);
                 cql.await(0);
@@ -348,7 +348,7 @@ public final class SettlementBench implements Callable<Integer>
         }
     }
 
-    private static void tell(final long tookNs, final RunningSink kafka, final RunningSink cql)
+    private static void tell(final long tookNs, final SinkDriver kafka, final SinkDriver cql)
     {
         System.gc();
         System.out.printf(Locale.ROOT, "| %d s | %,d | %,d | %d MiB |%n", TimeUnit.NANOSECONDS.toSeconds(tookNs),

@@ -85,7 +85,7 @@ class TradeGeneratorTest
         try (TradeGenerator made = new TradeGenerator(folder.resolve("journal")))
         {
             made.add(TRADES);
-            try (RunningSink running = new RunningSink(sink, new SinkStatus(), made.journal(), folder, 100))
+            try (SinkDriver running = new SinkDriver(sink, new SinkStatus(), made.journal(), folder, 100))
             {
                 running.await(made.journal().lastEventSeq());
             }

@@ -2,7 +2,7 @@ package io.lockstep.gateway;
 
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.limits.RateLimits;
-import io.lockstep.gateway.security.AddressList;
+import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
@@ -73,8 +73,8 @@ public final class GatewayConfiguration
         Rule.readableFile(), "none", "PEM certificate chain, leaf first; enables HTTPS instead of HTTP");
     private static final Setting<Path> TLS_KEY_FILE = KEYS.addOptional(
         "http.tls.key.file", Rule.readableFile(), "none", "PEM private key of the first certificate, PKCS#8");
-    private static final Setting<AddressList> METRICS_READERS = KEYS.add("metrics.readers",
-        Rule.of(AddressList.RULE, (text) -> AddressList.of(List.of(text.split(",")))),
+    private static final Setting<AddressAllowList> METRICS_READERS = KEYS.add("metrics.readers",
+        Rule.of(AddressAllowList.RULE, (text) -> AddressAllowList.of(List.of(text.split(",")))),
         "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7",
         "addresses that may read /metrics; a TLS-terminating proxy on this machine must block the path itself");
     private static final Setting<List<Endpoint>> WATCHED_PROCESSES = KEYS.addOptional("operations.processes",
@@ -233,7 +233,7 @@ public final class GatewayConfiguration
             values.getInt(MAX_MESSAGES), maxBodyBytes(), values.getInt(MAX_PENDING_BYTES));
     }
 
-    AddressList metricsReaders()
+    AddressAllowList metricsReaders()
     {
         return values.get(METRICS_READERS);
     }

@@ -35,7 +35,7 @@ import io.lockstep.gateway.api.order.OrderResource;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.ApiKeyFile;
-import io.lockstep.gateway.security.ListenKeys;
+import io.lockstep.gateway.security.ListenKeyRegistry;
 
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -58,7 +58,7 @@ public final class GatewayRoutes
         final ClusterPort port,
         final ApiKeyFile keys,
         final Executor fileExecutor,
-        final ListenKeys listenKeys,
+        final ListenKeyRegistry listenKeys,
         final RateLimits limits,
         final HistoryPager history,
         final String venue,

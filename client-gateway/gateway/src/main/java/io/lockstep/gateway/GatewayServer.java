@@ -8,12 +8,12 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.security.ApiKeyFile;
-import io.lockstep.gateway.security.ListenKeys;
-import io.lockstep.gateway.store.StoredHistory;
+import io.lockstep.gateway.security.ListenKeyRegistry;
+import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.gateway.stream.StreamHub;
-import io.lockstep.gateway.stream.StreamNames;
+import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.StreamPublisher;
-import io.lockstep.gateway.websocket.WebSocketGate;
+import io.lockstep.gateway.websocket.WebSocketAcceptor;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import org.agrona.CloseHelper;
@@ -61,9 +61,9 @@ public final class GatewayServer implements AutoCloseable
 
     private final ThreadPoolExecutor fileExecutor;
     private final ThreadPoolExecutor historyExecutor;
-    private final StoredHistory storedHistory;
+    private final CqlHistoryStore storedHistory;
     private final ClusterConnection connection;
-    private final WebSocketGate webSockets;
+    private final WebSocketAcceptor webSockets;
     private final HttpServer server;
 
     /**
@@ -93,7 +93,7 @@ public final class GatewayServer implements AutoCloseable
             HISTORY_THREADS, HISTORY_THREADS, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(HISTORY_QUEUE_LENGTH),
             (task) -> new Thread(task, "older-history"));
         historyExecutor.allowCoreThreadTimeOut(true);
-        storedHistory = null == configuration.cqlContacts() ? null : new StoredHistory(
+        storedHistory = null == configuration.cqlContacts() ? null : new CqlHistoryStore(
             configuration.cqlContacts(), configuration.cqlDatacenter(), configuration.cqlKeyspace(),
             configuration.cqlAccess(), SystemNanoClock.INSTANCE);
         ClusterConnection opened = null;
@@ -105,12 +105,13 @@ public final class GatewayServer implements AutoCloseable
                     configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
                     configuration.maxInFlight(), configuration.modelFile()),
                 agent, (waking) -> idleStrategyOf(configuration, waking));
-            final ListenKeys listenKeys = new ListenKeys(SystemEpochClock.INSTANCE);
+            final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE);
             final RequestGate gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros);
-            webSockets = new WebSocketGate(
-                hub, new StreamNames(agent, hub, listenKeys), gate, configuration.webSocketLimits(), epochMicros);
+            webSockets = new WebSocketAcceptor(
+                hub, new StreamNameResolver(agent, hub, listenKeys), gate, configuration.webSocketLimits(),
+                epochMicros);
             final GatewayMetrics metrics = new GatewayMetrics(configuration, agent, opened, gate.counts());
             final Supplier<String> metricsText = () -> metrics.text(webSockets.size());
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);

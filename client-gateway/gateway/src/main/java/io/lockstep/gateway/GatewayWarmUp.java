@@ -14,7 +14,7 @@ import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
-import io.lockstep.gateway.security.ListenKeys;
+import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.SignedPayload;
 import io.lockstep.projection.Asset;
@@ -67,7 +67,8 @@ public final class GatewayWarmUp implements ClusterPort
     {
         channel = new EmbeddedChannel(new ConnectionInitializer(
             1, MAX_BODY_BYTES, GatewayRoutes.create(
-            this, ApiKeyFile.of(key), Runnable::run, new ListenKeys(() -> 0), RateLimits.UNLIMITED, HistoryPager.RECENT,
+            this, ApiKeyFile.of(key), Runnable::run, new ListenKeyRegistry(() -> 0), RateLimits.UNLIMITED,
+            HistoryPager.RECENT,
             "XXXX", () -> 0), null));
     }
 

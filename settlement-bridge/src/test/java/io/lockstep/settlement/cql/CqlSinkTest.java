@@ -5,8 +5,8 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.OlderHistory.Dropped;
-import io.lockstep.gateway.store.StoredHistory;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
+import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -192,7 +192,7 @@ class CqlSinkTest
             sink.open();
             write(sink, 0, 2_000);
         }
-        try (StoredHistory history = new StoredHistory(
+        try (CqlHistoryStore history = new CqlHistoryStore(
                 List.of(whole.cqlContacts()), "datacenter1", "lean", whole.cqlAccess(), SystemNanoClock.INSTANCE);
             CqlSession session = CqlSessions.open(lean))
         {

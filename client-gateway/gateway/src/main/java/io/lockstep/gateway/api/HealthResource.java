@@ -2,7 +2,7 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 
 import static io.lockstep.gateway.api.Router.sync;
 
@@ -38,7 +38,7 @@ public final class HealthResource
     private void status(final HttpCall call)
     {
         final ClusterStatus status = cluster.status();
-        final JsonText json = new JsonText().beginObject().field("ready", null == status.notReady());
+        final JsonWriter json = new JsonWriter().beginObject().field("ready", null == status.notReady());
         if (null != status.notReady())
         {
             json.field("reason", status.notReady());

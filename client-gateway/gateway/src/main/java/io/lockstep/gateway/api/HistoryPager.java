@@ -8,9 +8,9 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.HistoryStore;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.model.OlderHistory;
-import io.lockstep.gateway.model.OlderHistory.Dropped;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
@@ -67,7 +67,7 @@ public final class HistoryPager
     private static final String NO_STORE = "there is no store of older ones";
     private static final String STORE_NOT_REACHED = "the store of older ones cannot be reached";
 
-    private final OlderHistory older;
+    private final HistoryStore older;
     private final Executor executor;
 
     /** Identifies one side of a trade, because an account may be on both. */
@@ -91,7 +91,7 @@ public final class HistoryPager
      * @param older the store, or null if there is none.
      * @param executor runs the store's queries, which block.
      */
-    public HistoryPager(final OlderHistory older, final Executor executor)
+    public HistoryPager(final HistoryStore older, final Executor executor)
     {
         this.older = older;
         this.executor = executor;

@@ -6,9 +6,9 @@ import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectTable;
 import io.lockstep.gateway.http.ReplySink;
-import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.limits.FillLimits;
-import io.lockstep.gateway.limits.ReadTimeLimits;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.limits.FillRateLimiter;
+import io.lockstep.gateway.limits.QueryTimeLimiter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
@@ -63,9 +63,9 @@ public final class HttpCall
     private IntConsumer sizeListener;
     private Requester requester = Requester.ANONYMOUS;
     private RenderQueue renderQueue;
-    private ReadTimeLimits readTimeLimits;
+    private QueryTimeLimiter readTimeLimits;
     /** Null unless the request places orders. */
-    private FillLimits fillLimits;
+    private FillRateLimiter fillLimits;
     private int reservedRows;
 
     /** The JSON format of an error. */
@@ -176,7 +176,7 @@ public final class HttpCall
         return handOff;
     }
 
-    void limitFills(final FillLimits limits)
+    void limitFills(final FillRateLimiter limits)
     {
         fillLimits = limits;
     }
@@ -242,7 +242,7 @@ public final class HttpCall
         expiresAtUs = expiryUs;
     }
 
-    void admitted(final Requester origin, final RenderQueue queue, final ReadTimeLimits limits)
+    void admitted(final Requester origin, final RenderQueue queue, final QueryTimeLimiter limits)
     {
         requester = origin;
         renderQueue = queue;
@@ -292,11 +292,11 @@ public final class HttpCall
     }
 
     /** Replies with a JSON array. The rows must be immutable, as for {@link #render}. */
-    public <T> void replyList(final Collection<T> rows, final BiConsumer<JsonText, T> writer)
+    public <T> void replyList(final Collection<T> rows, final BiConsumer<JsonWriter, T> writer)
     {
         render(rows.size(), () ->
         {
-            final JsonText json = new JsonText().beginArray();
+            final JsonWriter json = new JsonWriter().beginArray();
             rows.forEach((row) -> writer.accept(json, row));
             reply(json.endArray());
         });
@@ -428,12 +428,12 @@ public final class HttpCall
         errorStyle = style;
     }
 
-    public void reply(final JsonText json)
+    public void reply(final JsonWriter json)
     {
         reply(200, json);
     }
 
-    public void reply(final int httpStatus, final JsonText json)
+    public void reply(final int httpStatus, final JsonWriter json)
     {
         send(httpStatus, JSON, json.toString());
     }
@@ -486,7 +486,7 @@ public final class HttpCall
         {
             header("Retry-After", error.retryAfterSeconds());
         }
-        final JsonText json = new JsonText().beginObject();
+        final JsonWriter json = new JsonWriter().beginObject();
         if (ErrorStyle.LEGACY == errorStyle)
         {
             json.field("status", 1).field("success", false);

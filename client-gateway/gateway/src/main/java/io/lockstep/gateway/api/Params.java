@@ -3,7 +3,7 @@ package io.lockstep.gateway.api;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.security.TimeWindow;
+import io.lockstep.gateway.security.RecvWindowValidator;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -181,7 +181,7 @@ public final class Params
     public long mandatoryTimeNs(final String name)
     {
         final long time = mandatoryLong(name, 1, MAX_TIME);
-        return TimeWindow.unitOf(time).toNanos(time);
+        return RecvWindowValidator.unitOf(time).toNanos(time);
     }
 
     /** Reads a time in milliseconds or microseconds, and returns nanoseconds since the epoch. */
@@ -192,7 +192,7 @@ public final class Params
             return defaultTimeNs;
         }
         final long time = optionalLong(name, 0, MAX_TIME, 0);
-        return TimeWindow.unitOf(time).toNanos(time);
+        return RecvWindowValidator.unitOf(time).toNanos(time);
     }
 
     /**
@@ -206,7 +206,7 @@ public final class Params
             return Long.MAX_VALUE;
         }
         final long time = optionalLong(name, 0, MAX_TIME, 0);
-        return TimeWindow.unitOf(time).toNanos(time + 1) - 1;
+        return RecvWindowValidator.unitOf(time).toNanos(time + 1) - 1;
     }
 
     /** An optional id of an account, order or trade. */

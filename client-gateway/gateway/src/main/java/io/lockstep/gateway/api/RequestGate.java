@@ -8,18 +8,18 @@ import io.lockstep.gateway.http.RawRequest;
 import io.lockstep.gateway.http.ReplySink;
 import io.lockstep.gateway.http.RequestDispatcher;
 import io.lockstep.gateway.http.SlowClientTracker;
-import io.lockstep.gateway.json.JsonFields;
-import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.limits.AddressLimits;
+import io.lockstep.gateway.json.FlatJsonParser;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.limits.AddressRateLimiter;
+import io.lockstep.gateway.limits.QueryTimeLimiter;
 import io.lockstep.gateway.limits.RateLimits;
-import io.lockstep.gateway.limits.ReadTimeLimits;
 import io.lockstep.gateway.model.OrderRates;
-import io.lockstep.gateway.security.AddressList;
+import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.gateway.security.SignedPayload;
-import io.lockstep.gateway.security.TimeWindow;
 import io.lockstep.metrics.Scrape;
 
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class RequestGate implements RequestDispatcher
     private final RenderQueue queryRenderer = new RenderQueue();
     /** A separate queue, so that an order with many fills does not wait behind query responses. */
     private final RenderQueue commandRenderer = new RenderQueue();
-    private final ReadTimeLimits readTimeLimits = new ReadTimeLimits();
+    private final QueryTimeLimiter readTimeLimits = new QueryTimeLimiter();
     private final SlowClientTracker unsentAnswers = new SlowClientTracker(SlowClientTracker.MAX_BYTES);
 
     /**
@@ -172,7 +172,7 @@ public final class RequestGate implements RequestDispatcher
     private void handle(final HttpCall call, final Router.Route route)
     {
         meter.weigh(call, call.address());
-        final long clientId = null == call.key() ? -AddressLimits.keyOf(call.address()) : call.accountId();
+        final long clientId = null == call.key() ? -AddressRateLimiter.keyOf(call.address()) : call.accountId();
         final Lane lane = route.lane();
         call.admitted(
             new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
@@ -189,7 +189,7 @@ public final class RequestGate implements RequestDispatcher
     /** An address's use of its rate limits, as Binance's JSON array. The array is empty if there are no limits. */
     public String usedLimits(final InetAddress address)
     {
-        final JsonText json = new JsonText().beginArray();
+        final JsonWriter json = new JsonWriter().beginArray();
         meter.writeUsedWeight(json, address);
         return json.endArray().toString();
     }
@@ -200,7 +200,7 @@ public final class RequestGate implements RequestDispatcher
      * @param readers the addresses that may scrape.
      * @param executor runs {@code text}, which reads files.
      */
-    public void serveMetrics(final AddressList readers, final Executor executor, final Supplier<String> text)
+    public void serveMetrics(final AddressAllowList readers, final Executor executor, final Supplier<String> text)
     {
         router.open("GET", "/metrics", sync((call) ->
         {
@@ -310,7 +310,7 @@ public final class RequestGate implements RequestDispatcher
         final String timestamp = params.optional("timestamp");
         final String recvWindow = params.optional("recvWindow");
         final long expiresAtUs = route.isSigned() ?
-            TimeWindow.check(timestamp, recvWindow, epochMicros.getAsLong()) : Long.MAX_VALUE;
+            RecvWindowValidator.check(timestamp, recvWindow, epochMicros.getAsLong()) : Long.MAX_VALUE;
         require(key, permission);
         if ((Permission.READ == permission || Permission.TRADE == permission) && params.has("user_id") &&
             params.optionalId("user_id", key.accountId()) != key.accountId())
@@ -345,7 +345,7 @@ public final class RequestGate implements RequestDispatcher
         }
         try
         {
-            JsonFields.read(request.body(), params::add);
+            FlatJsonParser.read(request.body(), params::add);
         }
         catch (final IOException ex)
         {

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.limits.AddressLimits;
-import io.lockstep.gateway.limits.FillLimits;
-import io.lockstep.gateway.limits.OrderLimits;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.limits.AccountOrderLimiter;
+import io.lockstep.gateway.limits.AddressRateLimiter;
+import io.lockstep.gateway.limits.FillRateLimiter;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.OrderRates;
 import org.agrona.concurrent.EpochClock;
@@ -28,9 +28,9 @@ public final class RequestRateLimiter
         "/api/v3/order", 1, "/api/v3/order/cancelReplace", 1, "/api/orders", 1, "/api/v1/order/create", 1,
         "/api/v3/orderList/oco", 2, "/api/v3/order/oco", 2, "/api/v3/orderList/oto", 2, "/api/v3/orderList/otoco", 3);
 
-    private final AddressLimits addressLimits;
-    private final OrderLimits orderLimits;
-    private final FillLimits fillLimits;
+    private final AddressRateLimiter addressLimits;
+    private final AccountOrderLimiter orderLimits;
+    private final FillRateLimiter fillLimits;
     private final RateLimits limits;
     private final EpochClock clock;
     private final Supplier<OrderRates> exchangeRates;
@@ -52,9 +52,9 @@ public final class RequestRateLimiter
         this.limits = limits;
         this.clock = clock;
         this.exchangeRates = exchangeRates;
-        this.addressLimits = new AddressLimits(limits.weightPerMinute(), clock);
-        this.orderLimits = new OrderLimits(limits, clock);
-        this.fillLimits = new FillLimits(limits.fillsPerSecond(), clock);
+        this.addressLimits = new AddressRateLimiter(limits.weightPerMinute(), clock);
+        this.orderLimits = new AccountOrderLimiter(limits, clock);
+        this.fillLimits = new FillRateLimiter(limits.fillsPerSecond(), clock);
     }
 
     /** Charges a weight of 1, except for a health check without a body. A null address is exempt. */
@@ -115,7 +115,7 @@ public final class RequestRateLimiter
     /** The counts for ten seconds and for a day, including the new orders that the exchange has not yet seen. */
     private OrderCount[] counts(final long accountId, final int orders)
     {
-        final OrderLimits.Counts own = orderLimits.use(accountId, orders);
+        final AccountOrderLimiter.Counts own = orderLimits.use(accountId, orders);
         final OrderRates exchange = exchangeRates.get();
         final OrderRates.Limits exchangeLimits = exchange.of(accountId);
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(clock.time());
@@ -133,7 +133,7 @@ public final class RequestRateLimiter
     }
 
     /** Writes all rate limits, for {@code exchangeInfo}. */
-    public void writeLimits(final JsonText json)
+    public void writeLimits(final JsonWriter json)
     {
         write(json, "REQUEST_WEIGHT", "MINUTE", 1, limits.weightPerMinute(), null);
         final OrderRates.Limits exchange = exchangeRates.get().ofAll();
@@ -143,14 +143,14 @@ public final class RequestRateLimiter
     }
 
     /** Writes the weight limit and the address's used weight. */
-    void writeUsedWeight(final JsonText json, final InetAddress address)
+    void writeUsedWeight(final JsonWriter json, final InetAddress address)
     {
         write(json, "REQUEST_WEIGHT", "MINUTE", 1, limits.weightPerMinute(),
             null == address ? 0 : addressLimits.used(address));
     }
 
     /** Writes the order rate limits and the account's counts. */
-    public void writeOrderCounts(final JsonText json, final long accountId)
+    public void writeOrderCounts(final JsonWriter json, final long accountId)
     {
         final OrderCount[] counts = counts(accountId, 0);
         write(json, "ORDERS", "SECOND", 10, counts[0].limit, counts[0].count);
@@ -158,7 +158,7 @@ public final class RequestRateLimiter
     }
 
     private static void write(
-        final JsonText json,
+        final JsonWriter json,
         final String type,
         final String interval,
         final int intervalNum,

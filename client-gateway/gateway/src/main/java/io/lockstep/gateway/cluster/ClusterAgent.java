@@ -6,7 +6,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.security.TimeWindow;
+import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.metrics.Histogram;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.collections.LongHashSet;
@@ -425,7 +425,7 @@ public final class ClusterAgent implements Agent, ClusterPort
         final long nowUs = epochMicros.getAsLong();
         if (nowUs > request.expiresAtUs)
         {
-            finish(request, Outcome.of(Outcome.Kind.EXPIRED, TimeWindow.expired(request.expiresAtUs, nowUs)));
+            finish(request, Outcome.of(Outcome.Kind.EXPIRED, RecvWindowValidator.expired(request.expiresAtUs, nowUs)));
             return true;
         }
         try

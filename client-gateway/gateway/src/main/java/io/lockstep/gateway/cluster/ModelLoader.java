@@ -3,7 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.cluster.ModelStartPoint.Source;
 import io.lockstep.gateway.model.HeapEstimate;
-import io.lockstep.gateway.model.SnapshotModel;
+import io.lockstep.gateway.model.SnapshotModelBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,7 @@ final class ModelLoader implements AutoCloseable
     interface Snapshots
     {
         /** As {@link SnapshotFetcher#newest}. */
-        SnapshotModel newest(long minEventSeq, BooleanSupplier isStopped);
+        SnapshotModelBuilder newest(long minEventSeq, BooleanSupplier isStopped);
     }
 
     private final Path file;
@@ -104,14 +104,14 @@ final class ModelLoader implements AutoCloseable
         final Checkpoint saved = rejected.contains(Source.FILE) ? null : savedCheckpoint();
         if (null != saved)
         {
-            final SnapshotModel newer = snapshot(saved.eventSeq() + 1 + maxEventsToRead);
+            final SnapshotModelBuilder newer = snapshot(saved.eventSeq() + 1 + maxEventsToRead);
             final ModelStartPoint start = null == newer ? ofFile() : ofSnapshot(newer, true);
             if (null != start)
             {
                 return start;
             }
         }
-        final SnapshotModel snapshot = snapshot(rejected.contains(Source.FIRST_EVENT) ? 1 : maxEventsToRead);
+        final SnapshotModelBuilder snapshot = snapshot(rejected.contains(Source.FIRST_EVENT) ? 1 : maxEventsToRead);
         return null == snapshot ? ModelStartPoint.ofFirstEvent() : ofSnapshot(snapshot, false);
     }
 
@@ -149,7 +149,7 @@ final class ModelLoader implements AutoCloseable
     }
 
     /** The history before a snapshot is read into a second model, if the heap holds one. */
-    private ModelStartPoint ofSnapshot(final SnapshotModel snapshot, final boolean hasFile)
+    private ModelStartPoint ofSnapshot(final SnapshotModelBuilder snapshot, final boolean hasFile)
     {
         final long bytes = snapshot.model().heapBytes();
         ModelStartPoint past = null;
@@ -168,7 +168,7 @@ final class ModelLoader implements AutoCloseable
             new Checkpoint(snapshot.eventSeq(), snapshot.eventPosition(), snapshot.chainHash()), 0, 0, past);
     }
 
-    private SnapshotModel snapshot(final long minEventSeq)
+    private SnapshotModelBuilder snapshot(final long minEventSeq)
     {
         try
         {

@@ -8,7 +8,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.TimeoutException;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.clock.SlewedClock;
-import io.lockstep.gateway.model.SnapshotModel;
+import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -56,7 +56,7 @@ final class SnapshotFetcher
      * @return null if there is no such snapshot.
      * @throws IllegalArgumentException if no model can be built from the snapshot.
      */
-    SnapshotModel newest(final long minEventSeq, final BooleanSupplier isStopped)
+    SnapshotModelBuilder newest(final long minEventSeq, final BooleanSupplier isStopped)
     {
         while (!isStopped.getAsBoolean())
         {
@@ -91,7 +91,7 @@ final class SnapshotFetcher
             .credentialsSupplier(key));
     }
 
-    private SnapshotModel newest(final AeronArchive archive, final long minEventSeq)
+    private SnapshotModelBuilder newest(final AeronArchive archive, final long minEventSeq)
     {
         final List<Recording> recordings = new ArrayList<>();
         archive.listRecordingsForUri(
@@ -108,7 +108,7 @@ final class SnapshotFetcher
         // Skip incomplete snapshots, as the nodes do.
         for (int i = recordings.size() - 1; i >= 0; i--)
         {
-            final SnapshotModel snapshot = read(archive, recordings.get(i), minEventSeq);
+            final SnapshotModelBuilder snapshot = read(archive, recordings.get(i), minEventSeq);
             if (snapshot.hasBegun() && snapshot.eventSeq() < minEventSeq)
             {
                 return null;
@@ -122,9 +122,9 @@ final class SnapshotFetcher
     }
 
     /** Stops reading as soon as the snapshot turns out to be too old. */
-    private SnapshotModel read(final AeronArchive archive, final Recording recording, final long minEventSeq)
+    private SnapshotModelBuilder read(final AeronArchive archive, final Recording recording, final long minEventSeq)
     {
-        final SnapshotModel snapshot = new SnapshotModel();
+        final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final IdleStrategy idle = new BackoffIdleStrategy();
         try (Subscription subscription = archive.context().aeron().addSubscription(

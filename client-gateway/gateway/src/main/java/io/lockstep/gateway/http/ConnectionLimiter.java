@@ -1,7 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.limits.AddressLimits;
+import io.lockstep.gateway.limits.AddressRateLimiter;
 import io.netty.channel.Channel;
 import io.netty.handler.timeout.IdleStateEvent;
 
@@ -49,7 +49,7 @@ final class ConnectionLimiter
 
     void add(final Channel channel)
     {
-        final long address = AddressLimits.keyOf(addressOf(channel));
+        final long address = AddressRateLimiter.keyOf(addressOf(channel));
         final Channel leaving = addAndChoose(channel, address);
         channel.closeFuture().addListener((future) -> remove(channel, address));
         if (null != leaving)

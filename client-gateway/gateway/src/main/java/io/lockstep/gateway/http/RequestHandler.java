@@ -1,7 +1,7 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -109,7 +109,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         ParseError(final int httpStatus, final int code, final String message, final String detail)
         {
             this.httpStatus = httpStatus;
-            this.body = new JsonText().beginObject()
+            this.body = new JsonWriter().beginObject()
                 .field("code", code).field("msg", message).field("detail", detail).endObject().toString();
         }
     }

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.http;
 
-import io.lockstep.gateway.limits.AddressLimits;
+import io.lockstep.gateway.limits.AddressRateLimiter;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ public final class SlowClientTracker
         {
             return;
         }
-        final long address = AddressLimits.keyOf(ConnectionLimiter.addressOf(write.channel()));
+        final long address = AddressRateLimiter.keyOf(ConnectionLimiter.addressOf(write.channel()));
         final List<Channel> evicted = addAndEvict(address, write, length);
         write.addListener((done) -> remove(address, write));
         for (final Channel channel : evicted)

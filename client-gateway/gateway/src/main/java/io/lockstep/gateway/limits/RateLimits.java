@@ -6,7 +6,7 @@ package io.lockstep.gateway.limits;
  * @param weightPerMinute request weight per IP address.
  * @param ordersPerTenSeconds new orders per account.
  * @param ordersPerDay new orders per account.
- * @param fillsPerSecond fills per account, as {@link FillLimits} counts them.
+ * @param fillsPerSecond fills per account, as {@link FillRateLimiter} counts them.
  */
 public record RateLimits(long weightPerMinute, long ordersPerTenSeconds, long ordersPerDay, long fillsPerSecond)
 {

@@ -115,7 +115,7 @@ public final class ApiKey
         return permissions.isEmpty() ? EnumSet.noneOf(Permission.class) : EnumSet.copyOf(permissions);
     }
 
-    public AddressList addresses()
+    public AddressAllowList addresses()
     {
         return options.addresses();
     }

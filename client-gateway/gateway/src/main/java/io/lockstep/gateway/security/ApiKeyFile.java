@@ -50,8 +50,8 @@ public final class ApiKeyFile
         Rule.of("one or more of READ, TRADE, CASHIER, ADMIN", ApiKeyFile::permissionsOf);
     private static final Rule<Ed25519Key> PUBLIC_KEY =
         Rule.of("an Ed25519 public key in PEM, without its first and last line", Ed25519Key::of);
-    private static final Rule<AddressList> ADDRESSES =
-        Rule.of(AddressList.RULE, (text) -> AddressList.of(List.of(text.split(",", -1))));
+    private static final Rule<AddressAllowList> ADDRESSES =
+        Rule.of(AddressAllowList.RULE, (text) -> AddressAllowList.of(List.of(text.split(",", -1))));
     private static final Rule<ClientOrderIdRule> ID_RULE =
         Rule.of(ClientOrderIdRule.CHOICES, (text) -> ClientOrderIdRule.named(text.toUpperCase(Locale.ROOT)));
     private static final Rule<Boolean> FLAG = Rule.of(
@@ -359,7 +359,7 @@ public final class ApiKeyFile
             valueOf(parts.get("account"), ACCOUNT, ApiKey.NO_ACCOUNT),
             valueOf(parts.get("permissions"), PERMISSIONS, Set.of()),
             new KeyOptions(
-            valueOf(parts.get("addresses"), ADDRESSES, AddressList.ANYWHERE),
+            valueOf(parts.get("addresses"), ADDRESSES, AddressAllowList.ANYWHERE),
             valueOf(parts.get("clientorderidrule"), ID_RULE, ClientOrderIdRule.IDEMPOTENT),
             valueOf(parts.get("requireroutesignature"), FLAG, false)));
     }

@@ -6,11 +6,13 @@ package io.lockstep.gateway.security;
  * @param addresses the IP allow list.
  * @param requiresRouteSignature whether to reject signatures that do not cover method and path.
  */
-public record KeyOptions(AddressList addresses, ClientOrderIdRule clientOrderIdRule, boolean requiresRouteSignature)
+public record KeyOptions(
+    AddressAllowList addresses, ClientOrderIdRule clientOrderIdRule, boolean requiresRouteSignature)
 {
-    public static final KeyOptions DEFAULT = new KeyOptions(AddressList.ANYWHERE, ClientOrderIdRule.IDEMPOTENT, false);
+    public static final KeyOptions DEFAULT =
+        new KeyOptions(AddressAllowList.ANYWHERE, ClientOrderIdRule.IDEMPOTENT, false);
 
-    public KeyOptions with(final AddressList newAddresses)
+    public KeyOptions with(final AddressAllowList newAddresses)
     {
         return new KeyOptions(newAddresses, clientOrderIdRule, requiresRouteSignature);
     }

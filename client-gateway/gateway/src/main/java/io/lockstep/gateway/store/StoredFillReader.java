@@ -3,7 +3,7 @@ package io.lockstep.gateway.store;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.OlderHistory.Dropped;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.OrderState;
 

@@ -2,9 +2,9 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.model.MoneyMovement.State;
-import io.lockstep.gateway.model.OlderHistory.Dropped;
 
 import java.util.ArrayList;
 import java.util.HashMap;

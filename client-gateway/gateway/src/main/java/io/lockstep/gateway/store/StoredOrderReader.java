@@ -2,7 +2,7 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.OlderHistory.Dropped;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.projection.OrderState;
 
 import java.util.ArrayList;

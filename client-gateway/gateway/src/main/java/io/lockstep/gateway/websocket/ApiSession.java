@@ -4,8 +4,8 @@ import io.lockstep.gateway.api.RequestGate;
 import io.lockstep.gateway.api.RequestGate.NamedRequest;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.gateway.security.SignedPayload;
-import io.lockstep.gateway.security.TimeWindow;
 import io.lockstep.gateway.websocket.ClientMessage.Value;
 
 import java.net.InetAddress;
@@ -102,7 +102,7 @@ final class ApiSession
     ApiKey authenticateInWindow(final ClientMessage message)
     {
         final ApiKey signer = verifySignature(message);
-        TimeWindow.check(text(message, "timestamp"), text(message, "recvWindow"), epochMicros.getAsLong());
+        RecvWindowValidator.check(text(message, "timestamp"), text(message, "recvWindow"), epochMicros.getAsLong());
         return signer;
     }
 

@@ -3,7 +3,7 @@ package io.lockstep.gateway.websocket;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.stream.StreamHub;
-import io.lockstep.gateway.stream.StreamNames;
+import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.Subscription;
 import io.lockstep.gateway.stream.Topic;
 import io.lockstep.gateway.websocket.ClientMessage.Value;
@@ -33,7 +33,7 @@ final class StreamConnection extends WebSocketConnection
     static final int STREAMS_PER_WEIGHT = 16;
     private static final String COMBINED = "combined";
 
-    private final StreamNames names;
+    private final StreamNameResolver names;
     private final TimeUnit timeUnit;
     private final WebSocketLimits limits;
     /** The subscribed listen keys. Other threads read this set. */
@@ -64,7 +64,7 @@ final class StreamConnection extends WebSocketConnection
      */
     StreamConnection(
         final StreamHub hub,
-        final StreamNames names,
+        final StreamNameResolver names,
         final TimeUnit timeUnit,
         final WebSocketLimits limits,
         final boolean isCombined,
@@ -82,7 +82,7 @@ final class StreamConnection extends WebSocketConnection
         streams.forEach((name, topic) -> subscribe(name, new Subscription(topic, this, opening(name))));
         for (final String name : streams.keySet())
         {
-            if (StreamNames.isListenKey(name))
+            if (StreamNameResolver.isListenKey(name))
             {
                 listenKeys.add(name);
                 // The listen key may have been closed since it was resolved.

@@ -5,14 +5,14 @@ import io.lockstep.gateway.http.ConnectionInitializer;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.model.OlderHistory;
 import io.lockstep.gateway.security.ApiKeyFile;
-import io.lockstep.gateway.security.ListenKeys;
+import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.stream.StreamHub;
-import io.lockstep.gateway.stream.StreamNames;
+import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.StreamPublisher;
-import io.lockstep.gateway.websocket.WebSocketGate;
+import io.lockstep.gateway.websocket.WebSocketAcceptor;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.netty.channel.embedded.EmbeddedChannel;
 
@@ -58,12 +58,12 @@ public final class HttpFixture implements AutoCloseable
     public final ApiKeyFile.NewKey admin;
     final HttpServer server;
     public final RequestGate gate;
-    private final WebSocketGate webSockets;
+    private final WebSocketAcceptor webSockets;
     public volatile long clockAheadMs;
     /** The CQL store's content; null if there is no store. */
-    public volatile OlderHistory store;
-    private final OlderHistory older = (OlderHistory)Proxy.newProxyInstance(
-        OlderHistory.class.getClassLoader(), new Class<?>[]{OlderHistory.class}, (proxy, method, args) ->
+    public volatile HistoryStore store;
+    private final HistoryStore older = (HistoryStore)Proxy.newProxyInstance(
+        HistoryStore.class.getClassLoader(), new Class<?>[]{HistoryStore.class}, (proxy, method, args) ->
         "isThere".equals(method.getName()) ? null != store : method.invoke(store, args));
     private long nowNs;
     private final StreamHub hub = new StreamHub();
@@ -94,11 +94,12 @@ public final class HttpFixture implements AutoCloseable
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         keys = ApiKeyFile.load(file);
         final LongSupplier epochMicros = () -> (System.currentTimeMillis() + clockAheadMs) * 1_000;
-        final ListenKeys listenKeys = new ListenKeys(() -> System.currentTimeMillis() + listenKeyAgeMs);
+        final ListenKeyRegistry listenKeys = new ListenKeyRegistry(() -> System.currentTimeMillis() + listenKeyAgeMs);
         gate = GatewayRoutes.create(
             cluster, keys, Runnable::run, listenKeys, rateLimits, new HistoryPager(older, Runnable::run),
             "XTST", epochMicros);
-        webSockets = new WebSocketGate(hub, new StreamNames(cluster, hub, listenKeys), gate, limits, epochMicros);
+        webSockets =
+            new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(
             "127.0.0.1", 0, 1, new ConnectionLimits(MAX_CONNECTIONS, 0, MAX_BODY_BYTES), gate, null, webSockets);
         cluster.script.reference().account(ALICE).account(BOB);
@@ -116,7 +117,7 @@ public final class HttpFixture implements AutoCloseable
     }
 
     /** A store that has everything. */
-    public OlderHistory everything(final MoneyMovement... movements)
+    public HistoryStore everything(final MoneyMovement... movements)
     {
         return new WholeHistory(cluster.everything, movements);
     }

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.security.AddressList;
+import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.metrics.testing.Scraped;
@@ -33,7 +33,7 @@ class RequestMetricsTest
         try (HttpFixture fixture = new HttpFixture(directory))
         {
             fixture.gate.serveMetrics(
-                AddressList.of(List.of("127.0.0.1")), Runnable::run, () -> scrape(fixture.gate));
+                AddressAllowList.of(List.of("127.0.0.1")), Runnable::run, () -> scrape(fixture.gate));
             fixture.get("/api/v3/ping");
             fixture.get("/api/v3/ping?a=1");
             fixture.get("/made-up-1");
@@ -55,7 +55,7 @@ class RequestMetricsTest
     {
         try (HttpFixture fixture = new HttpFixture(directory))
         {
-            fixture.gate.serveMetrics(AddressList.of(List.of("192.0.2.0/24")), Runnable::run, () -> "secret");
+            fixture.gate.serveMetrics(AddressAllowList.of(List.of("192.0.2.0/24")), Runnable::run, () -> "secret");
             final HttpResponse<String> refusal = fixture.get("/metrics");
             assertEquals(403, refusal.statusCode());
             assertTrue(refusal.body().contains("metrics.readers: lets in 192.0.2.0/24"), refusal.body());

@@ -3,8 +3,8 @@ package io.lockstep.gateway.api;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.model.OlderHistory;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A store with the history of a model that drops nothing. */
-public final class WholeHistory implements OlderHistory
+public final class WholeHistory implements HistoryStore
 {
     private static final int EVERYTHING = 100_000;
 

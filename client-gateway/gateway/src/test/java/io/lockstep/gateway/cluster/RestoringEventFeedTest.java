@@ -8,7 +8,7 @@ import io.lockstep.gateway.model.ModelImage;
 import io.lockstep.gateway.model.ModelText;
 import io.lockstep.gateway.model.ModelWriter;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.SnapshotModel;
+import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.service.RandomExchange;
@@ -101,9 +101,9 @@ class RestoringEventFeedTest
         return event.getLong(event.capacity() - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN);
     }
 
-    private SnapshotModel snapshot(final long minEventSeq)
+    private SnapshotModelBuilder snapshot(final long minEventSeq)
     {
-        final SnapshotModel snapshot = new SnapshotModel();
+        final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
         exchange.snapshot().forEach((record) -> snapshot.onRecord(new UnsafeBuffer(record), 0));
         return hasSnapshot && snapshot.eventSeq() >= minEventSeq ? snapshot : null;
     }

@@ -89,11 +89,11 @@ class JsonFuzzTest
                 20_000,
                 (input) ->
                 {
-                    final List<JsonFields.Field> fields = new ArrayList<>();
+                    final List<FlatJsonParser.Field> fields = new ArrayList<>();
                     try
                     {
-                        JsonFields.read(input, (name, values, isList) ->
-                            fields.add(new JsonFields.Field(name, values, isList)));
+                        FlatJsonParser.read(input, (name, values, isList) ->
+                            fields.add(new FlatJsonParser.Field(name, values, isList)));
                         return fields;
                     }
                     catch (final IOException ex)
@@ -104,7 +104,7 @@ class JsonFuzzTest
                 JsonFuzzTest::compare);
     }
 
-    private static void compare(final byte[] input, final List<JsonFields.Field> fields)
+    private static void compare(final byte[] input, final List<FlatJsonParser.Field> fields)
     {
         final JsonNode tree;
         try
@@ -128,12 +128,12 @@ class JsonFuzzTest
                 tree.valueStream().allMatch(JsonNode::isValueNode));
             return;
         }
-        final Map<String, JsonFields.Field> last = new HashMap<>();
+        final Map<String, FlatJsonParser.Field> last = new HashMap<>();
         fields.forEach((field) -> last.put(field.name(), field));
         assertTrue(tree.isObject() && last.keySet().stream().allMatch(tree::has));
         tree.properties().stream().filter((entry) -> !entry.getValue().isNull()).forEach((entry) ->
         {
-            final JsonFields.Field field = last.get(entry.getKey());
+            final FlatJsonParser.Field field = last.get(entry.getKey());
             final JsonNode node = entry.getValue();
             assertEquals(node.isArray(), field.isList());
             assertEquals(node.isArray() ? node.size() : 1, field.values().size());

@@ -17,7 +17,7 @@ class JsonTest
     @Test
     void shouldPutCommasAndEscapesWhereTheyBelong()
     {
-        final String text = new JsonText().beginObject()
+        final String text = new JsonWriter().beginObject()
             .field("a", "q\"b\\c\n\u2028é")
             .field("n", -5)
             .field("t", true)
@@ -56,11 +56,11 @@ class JsonTest
     {
         assertEquals(
             List.of(
-                List.of(new JsonFields.Field("a", List.of("0.10"), false)), List.of(),
-                List.of(new JsonFields.Field("l", List.of("x"), true))),
-            JsonFields.readObjects(" [{\"a\":0.10,\"z\":null}, {}, {\"l\":[\"x\"]}] "));
-        assertEquals(List.of("1", "b"), JsonFields.readScalars("[1, \"b\"]"));
-        assertEquals(List.of(), JsonFields.readObjects("[]"));
+                List.of(new FlatJsonParser.Field("a", List.of("0.10"), false)), List.of(),
+                List.of(new FlatJsonParser.Field("l", List.of("x"), true))),
+            FlatJsonParser.readObjects(" [{\"a\":0.10,\"z\":null}, {}, {\"l\":[\"x\"]}] "));
+        assertEquals(List.of("1", "b"), FlatJsonParser.readScalars("[1, \"b\"]"));
+        assertEquals(List.of(), FlatJsonParser.readObjects("[]"));
     }
 
     @ParameterizedTest
@@ -69,8 +69,8 @@ class JsonTest
     })
     void shouldRejectWhatIsNoListOfFlatObjects(final String text)
     {
-        assertThrows(IOException.class, () -> JsonFields.readObjects(text));
-        assertThrows(IOException.class, () -> JsonFields.readScalars(text));
+        assertThrows(IOException.class, () -> FlatJsonParser.readObjects(text));
+        assertThrows(IOException.class, () -> FlatJsonParser.readScalars(text));
     }
 
     @Test
@@ -83,7 +83,7 @@ class JsonTest
     private static List<String> read(final String text) throws IOException
     {
         final List<String> fields = new ArrayList<>();
-        JsonFields.read(text.getBytes(StandardCharsets.UTF_8), (name, values, isList) ->
+        FlatJsonParser.read(text.getBytes(StandardCharsets.UTF_8), (name, values, isList) ->
             fields.add(name + (isList ? "=" + values : "=" + values.get(0))));
         return fields;
     }

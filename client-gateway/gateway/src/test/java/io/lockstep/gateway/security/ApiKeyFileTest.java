@@ -84,7 +84,7 @@ class ApiKeyFileTest
         final ApiKeyFile keys = ApiKeyFile.load(file);
 
         final ApiKeyFile.NewKey rotated = keys.rotate("a");
-        assertTrue(keys.configure("a", (old) -> old.with(AddressList.of(List.of("10.0.0.0/8", "::1")))));
+        assertTrue(keys.configure("a", (old) -> old.with(AddressAllowList.of(List.of("10.0.0.0/8", "::1")))));
         final ApiKeyFile again = ApiKeyFile.load(file);
         assertEquals(rotated.secret(), again.find("a").credential().text());
         assertEquals(7, again.find("a").accountId());

@@ -3,7 +3,7 @@ package io.lockstep.gateway.websocket;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.stream.StreamHub;
-import io.lockstep.gateway.stream.StreamNames;
+import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.StreamPublisher;
 import io.lockstep.gateway.stream.Topic;
 import io.lockstep.sbe.common.Side;
@@ -63,7 +63,8 @@ class ConnectionLifeTest
         final EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
         final StreamConnection connection = new StreamConnection(
-            hub, new StreamNames(null, hub, null), TimeUnit.MILLISECONDS, new WebSocketLimits(2, 1, 10, 1_024, 1_024),
+            hub, new StreamNameResolver(null, hub, null), TimeUnit.MILLISECONDS,
+            new WebSocketLimits(2, 1, 10, 1_024, 1_024),
             false, (weight) -> {});
         channel.pipeline().addLast(connection);
         connection.read(Map.of(topic.name(), topic));

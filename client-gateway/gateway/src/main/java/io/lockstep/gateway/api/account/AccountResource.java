@@ -9,7 +9,7 @@ import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.api.order.CommissionJson;
 import io.lockstep.gateway.api.order.OrderJson;
 import io.lockstep.gateway.cluster.ClusterPort;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.FeeRates;
@@ -59,7 +59,7 @@ public final class AccountResource
             final AccountView account = call.accountIn(model);
             final boolean isActive = AccountStatus.ACTIVE == account.status();
             final FeeRates rates = highestRates(model, account);
-            final JsonText json = new JsonText().beginObject()
+            final JsonWriter json = new JsonWriter().beginObject()
                 .field("uid", account.accountId())
                 .field("accountType", "SPOT")
                 .field("makerCommission", bps(rates.makerPpm()))
@@ -143,7 +143,7 @@ public final class AccountResource
             final ReferenceData data = model.referenceData();
             history.trades(call, model, call.accountIn(model), query, (trades) ->
             {
-                final JsonText json = new JsonText().beginArray();
+                final JsonWriter json = new JsonWriter().beginArray();
                 trades.forEach((fill) -> OrderJson.trade(call, json, fill, instrument, data));
                 call.reply(json.endArray());
             }, "fromId", "startTime");

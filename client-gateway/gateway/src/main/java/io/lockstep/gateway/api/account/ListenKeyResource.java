@@ -3,10 +3,10 @@ package io.lockstep.gateway.api.account;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
-import io.lockstep.gateway.security.ListenKeys;
+import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.security.Permission;
 
 import static io.lockstep.gateway.api.Router.sync;
@@ -17,10 +17,10 @@ public final class ListenKeyResource
     private static final String PATH = "/api/v3/userDataStream";
     private static final String NAME = "listenKey";
 
-    private final ListenKeys listenKeys;
+    private final ListenKeyRegistry listenKeys;
     private final ApiKeyFile keys;
 
-    public ListenKeyResource(final ListenKeys listenKeys, final ApiKeyFile keys)
+    public ListenKeyResource(final ListenKeyRegistry listenKeys, final ApiKeyFile keys)
     {
         this.listenKeys = listenKeys;
         this.keys = keys;
@@ -32,17 +32,17 @@ public final class ListenKeyResource
         router.unsigned("POST", PATH, Permission.READ, sync((call) ->
         {
             call.params().requireAllRead();
-            call.reply(new JsonText().beginObject().field(NAME, open(call.key())).endObject());
+            call.reply(new JsonWriter().beginObject().field(NAME, open(call.key())).endObject());
         }));
         router.unsigned("PUT", PATH, Permission.READ, sync((call) ->
         {
             listenKeys.keepAlive(ownName(call));
-            call.reply(new JsonText().beginObject().endObject());
+            call.reply(new JsonWriter().beginObject().endObject());
         }));
         router.unsigned("DELETE", PATH, Permission.READ, sync((call) ->
         {
             listenKeys.close(ownName(call));
-            call.reply(new JsonText().beginObject().endObject());
+            call.reply(new JsonWriter().beginObject().endObject());
         }));
     }
 

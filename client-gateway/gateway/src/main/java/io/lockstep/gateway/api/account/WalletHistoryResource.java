@@ -8,7 +8,7 @@ import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.HistoryQuery;
@@ -49,7 +49,7 @@ public final class WalletHistoryResource
 
     private interface Writer
     {
-        void write(JsonText json, MoneyMovement movement, Asset asset);
+        void write(JsonWriter json, MoneyMovement movement, Asset asset);
     }
 
     public WalletHistoryResource(final ClusterPort port, final HistoryPager history, final LongSupplier epochMicros)
@@ -134,7 +134,7 @@ public final class WalletHistoryResource
             offset + limit);
         return cluster.withModel(call, (model) -> history.movements(call, model, isDeposit, query, wanted, (page) ->
         {
-            final JsonText json = new JsonText().beginArray();
+            final JsonWriter json = new JsonWriter().beginArray();
             for (final MoneyMovement movement : page.subList(Math.min(offset, page.size()), page.size()))
             {
                 final Asset asset = symbols.referenceData().asset(movement.assetId());
@@ -185,7 +185,7 @@ public final class WalletHistoryResource
             }
             call.render(days.values().stream().mapToInt(List::size).sum(), () ->
             {
-                final JsonText json = new JsonText().beginObject()
+                final JsonWriter json = new JsonWriter().beginObject()
                     .field("code", 200).field("msg", "").beginArray("snapshotVos");
                 days.forEach((day, balances) -> snapshot(json, call.time((day + 1) * DAY_NS - 1), balances, data));
                 call.reply(json.endArray().endObject());
@@ -199,7 +199,7 @@ public final class WalletHistoryResource
     }
 
     private static void snapshot(
-        final JsonText json, final long time, final Collection<BalanceView> balances, final ReferenceData data)
+        final JsonWriter json, final long time, final Collection<BalanceView> balances, final ReferenceData data)
     {
         json.beginObject().field("type", "spot").field("updateTime", time)
             .name("data").beginObject().beginArray("balances");

@@ -6,7 +6,7 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.FeeRates;
@@ -55,7 +55,7 @@ public final class WalletResource
     {
         call.params().requireAllRead();
         final boolean isReady = null == cluster.status().notReady();
-        call.reply(new JsonText().beginObject()
+        call.reply(new JsonWriter().beginObject()
             .field("status", isReady ? 0 : 1)
             .field("msg", isReady ? "normal" : "system_maintenance")
             .endObject());
@@ -113,7 +113,7 @@ public final class WalletResource
             final Collection<Asset> assets = null == one ? model.referenceData().assets() : List.of(one);
             call.render(assets.size(), () ->
             {
-                final JsonText json = new JsonText().beginObject();
+                final JsonWriter json = new JsonWriter().beginObject();
                 assets.forEach((asset) -> json.name(asset.code()).beginObject()
                     .field("minWithdrawAmount", 1, asset.scale())
                     .field("depositStatus", true)
@@ -148,7 +148,7 @@ public final class WalletResource
     private CompletableFuture<Void> accountStatus(final HttpCall call)
     {
         call.params().requireAllRead();
-        return cluster.read(call, (model) -> new JsonText().beginObject()
+        return cluster.read(call, (model) -> new JsonWriter().beginObject()
             .field("data", AccountStatus.ACTIVE == call.accountIn(model).status() ? "Normal" : "Locked")
             .endObject())
             .thenAccept(call::reply);
@@ -158,7 +158,7 @@ public final class WalletResource
     private void restrictions(final HttpCall call)
     {
         call.params().requireAllRead();
-        final JsonText json = new JsonText().beginObject()
+        final JsonWriter json = new JsonWriter().beginObject()
             .field("ipRestrict", call.isLimitedToAddresses())
             .field("enableReading", call.permits(Permission.READ))
             .field("enableSpotAndMarginTrading", call.permits(Permission.TRADE));

@@ -12,7 +12,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.OrderRates;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
@@ -139,7 +139,7 @@ public final class AdminChangeResource
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) ->
             {
-                final JsonText json = AdminParams.applied(outcome);
+                final JsonWriter json = AdminParams.applied(outcome);
                 if (ExchangeCommands.ALL_ACCOUNTS != accountId)
                 {
                     json.field("accountId", accountId);
@@ -157,7 +157,7 @@ public final class AdminChangeResource
             params.optionalLong(name, 0, Integer.MAX_VALUE, OrderRates.AS_ALL));
     }
 
-    private static void orderLimit(final JsonText json, final String name, final int limit)
+    private static void orderLimit(final JsonWriter json, final String name, final int limit)
     {
         if (OrderRates.AS_ALL == limit)
         {
@@ -189,7 +189,7 @@ public final class AdminChangeResource
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) ->
             {
-                final JsonText json = AdminParams.applied(outcome)
+                final JsonWriter json = AdminParams.applied(outcome)
                     .field("transferId", transferId)
                     .field("accountId", accountId)
                     .field("asset", asset.code())

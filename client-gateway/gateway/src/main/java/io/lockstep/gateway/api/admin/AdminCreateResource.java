@@ -13,7 +13,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectTable;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
@@ -154,7 +154,7 @@ public final class AdminCreateResource
             "CreateAccount", accountId, true, (client) -> client.createAccount(accountId, feeGroupId));
     }
 
-    private static JsonText accountJson(final Outcome outcome, final long accountId, final int feeGroupId)
+    private static JsonWriter accountJson(final Outcome outcome, final long accountId, final int feeGroupId)
     {
         return AdminParams.applied(outcome).field("accountId", accountId).field("feeGroupId", feeGroupId).endObject();
     }

@@ -3,7 +3,7 @@ package io.lockstep.gateway.api.admin;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -115,9 +115,9 @@ final class AdminParams
         throw ApiErrors.invalid("accountStatus", "must be ACTIVE, CANCEL_ONLY or SUSPENDED");
     }
 
-    static JsonText applied(final Outcome outcome)
+    static JsonWriter applied(final Outcome outcome)
     {
-        return new JsonText().beginObject()
+        return new JsonWriter().beginObject()
             .field("success", true)
             .field("duplicate", outcome.isDuplicate())
             .field("eventSeq", outcome.eventSeq());

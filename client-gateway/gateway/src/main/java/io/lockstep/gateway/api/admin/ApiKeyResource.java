@@ -9,8 +9,8 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.json.JsonText;
-import io.lockstep.gateway.security.AddressList;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ClientOrderIdRule;
@@ -52,7 +52,7 @@ public final class ApiKeyResource
         Changed make() throws IOException;
     }
 
-    private record Changed(String apiKey, JsonText answer)
+    private record Changed(String apiKey, JsonWriter answer)
     {
     }
 
@@ -76,7 +76,7 @@ public final class ApiKeyResource
     {
         final long accountId = call.params().optionalId("accountId", -1);
         call.params().requireAllRead();
-        final JsonText json = new JsonText().beginArray();
+        final JsonWriter json = new JsonWriter().beginArray();
         keys.all().stream().filter((key) -> accountId < 0 || accountId == key.accountId()).forEach((key) ->
             write(json.beginObject().field("apiKey", key.key()), key).endObject());
         call.reply(json.endArray());
@@ -193,7 +193,7 @@ public final class ApiKeyResource
         change(call, () ->
         {
             requireThere(keys.revoke(key.key()));
-            return new Changed(key.key(), new JsonText().beginObject().field("apiKey", key.key()).endObject());
+            return new Changed(key.key(), new JsonWriter().beginObject().field("apiKey", key.key()).endObject());
         });
     }
 
@@ -240,7 +240,7 @@ public final class ApiKeyResource
         if (null != name)
         {
             final ApiKey key = keys.find(name);
-            final JsonText json = new JsonText().beginObject().field("apiKey", name).field("duplicate", true);
+            final JsonWriter json = new JsonWriter().beginObject().field("apiKey", name).field("duplicate", true);
             call.reply((null == key ? json : write(json, key)).endObject());
         }
         return null != name;
@@ -264,7 +264,7 @@ public final class ApiKeyResource
     /** Replaces the options that the request names, and keeps the others. */
     private static UnaryOperator<KeyOptions> sentOptions(final Params params)
     {
-        final AddressList addresses = params.has("addresses") ? addresses(params) : null;
+        final AddressAllowList addresses = params.has("addresses") ? addresses(params) : null;
         final ClientOrderIdRule rule = params.has(ID_RULE) ? clientOrderIdRule(params.mandatory(ID_RULE)) : null;
         final Boolean isRequired = params.has(ROUTE_SIGNATURE) ? params.optionalBoolean(ROUTE_SIGNATURE) : null;
         return (old) -> new KeyOptions(
@@ -283,13 +283,14 @@ public final class ApiKeyResource
         return rule;
     }
 
-    private static AddressList addresses(final Params params)
+    private static AddressAllowList addresses(final Params params)
     {
         final List<String> texts = params.mandatoryList("addresses");
-        final AddressList addresses = List.of(ANYWHERE).equals(texts) ? AddressList.ANYWHERE : AddressList.of(texts);
+        final AddressAllowList addresses =
+            List.of(ANYWHERE).equals(texts) ? AddressAllowList.ANYWHERE : AddressAllowList.of(texts);
         if (null == addresses)
         {
-            throw ApiErrors.invalid("addresses", "must be " + ANYWHERE + ", or " + AddressList.RULE);
+            throw ApiErrors.invalid("addresses", "must be " + ANYWHERE + ", or " + AddressAllowList.RULE);
         }
         return addresses;
     }
@@ -302,17 +303,17 @@ public final class ApiKeyResource
     private Changed created(final ApiKeyFile.NewKey created)
     {
         return new Changed(created.key(), write(
-            new JsonText().beginObject().field("apiKey", created.key()).field("secret", created.secret()),
+            new JsonWriter().beginObject().field("apiKey", created.key()).field("secret", created.secret()),
             keys.find(created.key())).endObject());
     }
 
     private Changed described(final String name)
     {
         return new Changed(
-            name, write(new JsonText().beginObject().field("apiKey", name), keys.find(name)).endObject());
+            name, write(new JsonWriter().beginObject().field("apiKey", name), keys.find(name)).endObject());
     }
 
-    private static JsonText write(final JsonText json, final ApiKey key)
+    private static JsonWriter write(final JsonWriter json, final ApiKey key)
     {
         json.field("accountId", key.accountId()).beginArray("permissions");
         key.permissions().forEach((permission) -> json.value(permission.name()));

@@ -2,7 +2,7 @@ package io.lockstep.gateway.api.admin;
 
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.settings.Endpoint;
 
@@ -59,7 +59,7 @@ public final class OperationsResource
         final List<CompletableFuture<String>> asked = processes.stream().map(this::ask).toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenRunAsync(() ->
         {
-            final JsonText json = new JsonText().beginObject()
+            final JsonWriter json = new JsonWriter().beginObject()
                 .field("time", epochMicros.getAsLong() / 1_000)
                 .name("processes").beginArray();
             for (int i = 0; i < asked.size(); i++)
@@ -85,7 +85,7 @@ public final class OperationsResource
         return LEFT_OUT.stream().noneMatch(line::startsWith) && !line.contains("_bucket{");
     }
 
-    private static void write(final JsonText json, final String address, final String metrics)
+    private static void write(final JsonWriter json, final String address, final String metrics)
     {
         json.beginObject().field("address", address);
         if (null == metrics)

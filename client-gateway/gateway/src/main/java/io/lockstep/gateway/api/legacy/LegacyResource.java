@@ -20,7 +20,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectTable;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.ReadModel;
@@ -173,7 +173,7 @@ public final class LegacyResource
             final ReferenceData data = query.model().referenceData();
             pages.trades(call, query.model(), query.account(), query.newest(), (trades) ->
             {
-                final JsonText json = new JsonText().beginArray();
+                final JsonWriter json = new JsonWriter().beginArray();
                 trades.forEach((fill) ->
                     OrderJson.legacyTrade(call, json, fill, data.instrument(fill.instrumentId()), data));
                 call.reply(json.endArray());
@@ -223,15 +223,15 @@ public final class LegacyResource
 
     private static void reply(final HttpCall call, final ReferenceData data, final List<OrderState> orders)
     {
-        final JsonText json = new JsonText().beginArray();
+        final JsonWriter json = new JsonWriter().beginArray();
         orders.forEach((order) ->
             OrderJson.legacyOrder(call, json, order, data.instrument(order.instrumentId())));
         call.reply(json.endArray());
     }
 
-    private static JsonText orderStatus(final Outcome outcome)
+    private static JsonWriter orderStatus(final Outcome outcome)
     {
-        return OrderJson.duplicate(new JsonText().beginObject(), outcome)
+        return OrderJson.duplicate(new JsonWriter().beginObject(), outcome)
             .field("status", 0)
             .field("msg", "ok")
             .name("data").beginObject()

@@ -12,7 +12,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderState;
@@ -141,19 +141,19 @@ public final class TransferResource
             .thenAccept(call::reply);
     }
 
-    private static JsonText done(final String requestId, final long accountId)
+    private static JsonWriter done(final String requestId, final long accountId)
     {
-        return new JsonText().beginObject()
+        return new JsonWriter().beginObject()
             .field("success", true)
             .field("message", "ok")
             .field("request_id", requestId)
             .field("user_id", accountId);
     }
 
-    private static JsonText moved(final Movement movement, final Outcome outcome)
+    private static JsonWriter moved(final Movement movement, final Outcome outcome)
     {
         final Asset asset = movement.asset();
-        final JsonText json = done(movement.requestId(), movement.accountId())
+        final JsonWriter json = done(movement.requestId(), movement.accountId())
             .field("asset", asset.code())
             .field("amount", movement.amount(), asset.scale())
             .field("duplicate", outcome.isDuplicate())

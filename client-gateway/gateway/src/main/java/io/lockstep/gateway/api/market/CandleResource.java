@@ -9,7 +9,7 @@ import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.Candle;
 import io.lockstep.gateway.model.CandleInterval;
 import io.lockstep.gateway.model.CandlePage;
@@ -87,7 +87,7 @@ public final class CandleResource
     }
 
     private static void write(
-        final HttpCall call, final JsonText json, final Instrument instrument, final Candle candle)
+        final HttpCall call, final JsonWriter json, final Instrument instrument, final Candle candle)
     {
         final int priceScale = instrument.priceScale();
         final int quantityScale = instrument.quantityScale();

@@ -2,7 +2,7 @@ package io.lockstep.gateway.api.market;
 
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
@@ -62,7 +62,7 @@ final class DepthCache
         book.levels(Side.SELL, limit, (price, quantity) -> asks.add(new Level(price, quantity)));
         call.render((bids.size() + asks.size()) / LEVELS_PER_ROW, () ->
         {
-            final JsonText text = new JsonText().beginObject().field("lastUpdateId", lastUpdateId);
+            final JsonWriter text = new JsonWriter().beginObject().field("lastUpdateId", lastUpdateId);
             write(text.beginArray("bids"), bids, instrument);
             write(text.beginArray("asks"), asks, instrument);
             final String json = text.endObject().toString();
@@ -80,7 +80,7 @@ final class DepthCache
         return Math.floorMod(31 * instrument.instrumentId() + limit, SLOTS);
     }
 
-    private static void write(final JsonText json, final List<Level> levels, final Instrument instrument)
+    private static void write(final JsonWriter json, final List<Level> levels, final Instrument instrument)
     {
         levels.forEach((level) -> json.beginArray()
             .decimal(level.price(), instrument.priceScale())

@@ -9,7 +9,7 @@ import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.order.OrderParams;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
@@ -60,13 +60,13 @@ public final class MarketResource
     private void ping(final HttpCall call)
     {
         call.params().requireAllRead();
-        call.reply(new JsonText().beginObject().endObject());
+        call.reply(new JsonWriter().beginObject().endObject());
     }
 
     private void time(final HttpCall call)
     {
         call.params().requireAllRead();
-        call.reply(serverTime(call, new JsonText().beginObject()).endObject());
+        call.reply(serverTime(call, new JsonWriter().beginObject()).endObject());
     }
 
     private CompletableFuture<Void> exchangeInfo(final HttpCall call)
@@ -89,7 +89,7 @@ public final class MarketResource
             final ReferenceData data = model.referenceData();
             call.render(isPermitted ? selection.size(data) : 0, () ->
             {
-                final JsonText json = serverTime(call, new JsonText().beginObject().field("timezone", "UTC"))
+                final JsonWriter json = serverTime(call, new JsonWriter().beginObject().field("timezone", "UTC"))
                     .beginArray("rateLimits");
                 meter.writeLimits(json);
                 json.endArray()
@@ -124,7 +124,7 @@ public final class MarketResource
         return permissions.contains("SPOT");
     }
 
-    private JsonText serverTime(final HttpCall call, final JsonText json)
+    private JsonWriter serverTime(final HttpCall call, final JsonWriter json)
     {
         return json.field("serverTime", call.time(TimeUnit.MICROSECONDS.toNanos(epochMicros.getAsLong())));
     }
@@ -132,7 +132,7 @@ public final class MarketResource
     private void orderCounts(final HttpCall call)
     {
         call.params().requireAllRead();
-        final JsonText json = new JsonText().beginArray();
+        final JsonWriter json = new JsonWriter().beginArray();
         meter.writeOrderCounts(json, call.accountId());
         call.reply(json.endArray());
     }
@@ -140,7 +140,7 @@ public final class MarketResource
     private void noFutures(final HttpCall call)
     {
         call.params().requireAllRead();
-        call.reply(serverTime(call, new JsonText().beginObject().field("timezone", "UTC"))
+        call.reply(serverTime(call, new JsonWriter().beginObject().field("timezone", "UTC"))
             .beginArray("rateLimits").endArray()
             .beginArray("exchangeFilters").endArray()
             .beginArray("symbols").endArray()
@@ -148,7 +148,7 @@ public final class MarketResource
     }
 
     private static void symbol(
-        final JsonText json, final Instrument instrument, final boolean hasPermissionSets)
+        final JsonWriter json, final Instrument instrument, final boolean hasPermissionSets)
     {
         final int baseScale = instrument.base().scale();
         final int quoteScale = instrument.quote().scale();
@@ -187,7 +187,7 @@ public final class MarketResource
         json.endObject();
     }
 
-    private static void filters(final JsonText json, final Instrument instrument)
+    private static void filters(final JsonWriter json, final Instrument instrument)
     {
         final int priceScale = instrument.priceScale();
         final int quantityScale = instrument.quantityScale();
@@ -243,7 +243,7 @@ public final class MarketResource
         });
     }
 
-    private static void strings(final JsonText json, final String name, final String... values)
+    private static void strings(final JsonWriter json, final String name, final String... values)
     {
         json.beginArray(name);
         for (final String value : values)

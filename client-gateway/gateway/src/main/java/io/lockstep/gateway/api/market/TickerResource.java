@@ -8,7 +8,7 @@ import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.CandleInterval;
 import io.lockstep.gateway.model.ReadModel;
@@ -41,7 +41,7 @@ public final class TickerResource
     /** Writes the ticker fields of one instrument. */
     private interface Ticker
     {
-        void write(JsonText json, Instrument instrument, BookView book);
+        void write(JsonWriter json, Instrument instrument, BookView book);
     }
 
     public TickerResource(final ClusterPort port, final LongSupplier epochMicros)
@@ -74,7 +74,7 @@ public final class TickerResource
         }
         return cluster.read(call, (model) -> new Table(ticker, selection.in(model.referenceData())).addSlice(model))
             .thenCompose((table) -> readRemaining(call, table))
-            .thenAccept((rows) -> call.replyList(rows, JsonText::json));
+            .thenAccept((rows) -> call.replyList(rows, JsonWriter::json));
     }
 
     /**
@@ -105,18 +105,18 @@ public final class TickerResource
 
     private static String row(final Ticker ticker, final Instrument instrument, final ReadModel model)
     {
-        final JsonText json = new JsonText().beginObject().field("symbol", instrument.compactSymbol());
+        final JsonWriter json = new JsonWriter().beginObject().field("symbol", instrument.compactSymbol());
         ticker.write(json, instrument, model.book(instrument.instrumentId()));
         return json.endObject().toString();
     }
 
-    private static void lastPrice(final JsonText json, final Instrument instrument, final BookView book)
+    private static void lastPrice(final JsonWriter json, final Instrument instrument, final BookView book)
     {
         final TradeView last = lastTrade(book);
         json.field("price", null == last ? 0 : last.price(), instrument.priceScale());
     }
 
-    private static void bestPrices(final JsonText json, final Instrument instrument, final BookView book)
+    private static void bestPrices(final JsonWriter json, final Instrument instrument, final BookView book)
     {
         for (final Side side : new Side[]{Side.BUY, Side.SELL})
         {
@@ -182,7 +182,7 @@ public final class TickerResource
 
     private static void since(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final Instrument instrument,
         final BookView book,
         final long openMs,
@@ -247,7 +247,7 @@ public final class TickerResource
         return TimeUnit.MICROSECONDS.toMillis(epochMicros.getAsLong());
     }
 
-    private static void changes(final JsonText json, final Instrument instrument, final TradeSummary summary)
+    private static void changes(final JsonWriter json, final Instrument instrument, final TradeSummary summary)
     {
         json.field("priceChange", summary.priceChange(), instrument.priceScale())
             .field("priceChangePercent", summary.priceChangePercent())
@@ -256,7 +256,7 @@ public final class TickerResource
 
     /** A window without trades reports the last price before it. */
     private static void totals(
-        final HttpCall call, final JsonText json, final Instrument instrument, final TradeSummary summary)
+        final HttpCall call, final JsonWriter json, final Instrument instrument, final TradeSummary summary)
     {
         final int priceScale = instrument.priceScale();
         final boolean hasTraded = summary.count() > 0;
@@ -282,7 +282,7 @@ public final class TickerResource
         {
             final BookView book = model.book(instrument.instrumentId());
             final TradeView last = lastTrade(book);
-            return new JsonText().beginObject()
+            return new JsonWriter().beginObject()
                 .field("mins", AVERAGE_MINUTES)
                 .field("price", book.lastFiveMinutes(nowMs()).averagePrice(instrument))
                 .field("closeTime", null == last ? 0 : call.time(last.timeNs()))

@@ -7,7 +7,7 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.cluster.ClusterPort;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.TradeView;
@@ -52,7 +52,7 @@ public final class TradesResource
             limit);
         return cluster.withModel(call, (model) -> history.marketTrades(call, model, query, (trades) ->
         {
-            final JsonText json = new JsonText().beginArray();
+            final JsonWriter json = new JsonWriter().beginArray();
             for (final TradeView trade : trades)
             {
                 json.beginObject()
@@ -83,7 +83,7 @@ public final class TradesResource
             hasFromId || times.hasStart(), limit);
         return cluster.withModel(call, (model) -> history.aggregateTrades(call, model, query, (trades) ->
         {
-            final JsonText json = new JsonText().beginArray();
+            final JsonWriter json = new JsonWriter().beginArray();
             for (final AggregateTrade trade : trades)
             {
                 json.beginObject()

@@ -9,7 +9,7 @@ import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.TradeView;
@@ -70,7 +70,7 @@ public final class TransparencyResource
         {
             final BookView book = model.book(instrument.instrumentId());
             final String published = text(Instant.EPOCH.plus(epochMicros.getAsLong(), ChronoUnit.MICROS));
-            final JsonText json = describe(begin(), instrument).field("venue", venue).field("system", "CLOB");
+            final JsonWriter json = describe(begin(), instrument).field("venue", venue).field("system", "CLOB");
             for (final Side side : new Side[]{Side.BUY, Side.SELL})
             {
                 json.beginArray(Side.BUY == side ? "bids" : "asks");
@@ -101,10 +101,10 @@ public final class TransparencyResource
             call, model, query, (trades) -> call.reply(trades(trades, instrument))));
     }
 
-    private JsonText trades(final List<TradeView> trades, final Instrument instrument)
+    private JsonWriter trades(final List<TradeView> trades, final Instrument instrument)
     {
         final String published = text(Instant.EPOCH.plus(epochMicros.getAsLong(), ChronoUnit.MICROS));
-        final JsonText json = begin()
+        final JsonWriter json = begin()
             .field("last_ts", trades.isEmpty() ? null : text(trades.get(trades.size() - 1).timeNs()))
             .field("count", trades.size()).beginArray("trades");
         for (final TradeView trade : trades)
@@ -121,12 +121,12 @@ public final class TransparencyResource
         return json.endArray().endObject().endObject();
     }
 
-    private static JsonText begin()
+    private static JsonWriter begin()
     {
-        return new JsonText().beginObject().beginArray("error").endArray().name("result").beginObject();
+        return new JsonWriter().beginObject().beginArray("error").endArray().name("result").beginObject();
     }
 
-    private static JsonText describe(final JsonText json, final Instrument instrument)
+    private static JsonWriter describe(final JsonWriter json, final Instrument instrument)
     {
         final String base = instrument.base().code();
         final String quote = instrument.quote().code();

@@ -8,7 +8,7 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectTable;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryQuery;
@@ -96,7 +96,7 @@ public final class AmendmentResource
 
     private static void write(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final OrderAmendment amendment,
         final long orderId,
         final Instrument instrument)

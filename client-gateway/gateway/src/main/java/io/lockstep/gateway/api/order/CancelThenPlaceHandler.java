@@ -5,7 +5,7 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -93,18 +93,18 @@ final class CancelThenPlaceHandler
         }
         if (cancelled.isDone() && placed.isDone())
         {
-            call.reply(write(new JsonText(), cancelled, placed));
+            call.reply(write(new JsonWriter(), cancelled, placed));
             return;
         }
         final boolean isHalfDone = cancelled.isDone() || placed.isDone();
-        final JsonText json = new JsonText().beginObject()
+        final JsonWriter json = new JsonWriter().beginObject()
             .field("code", isHalfDone ? -2021 : -2022)
             .field("msg", isHalfDone ? "Order cancel-replace partially failed." : "Order cancel-replace failed.")
             .name("data");
         call.reply(isHalfDone ? CONFLICT : BAD_REQUEST, write(json, cancelled, placed).endObject());
     }
 
-    private static JsonText write(final JsonText json, final Half cancelled, final Half placed)
+    private static JsonWriter write(final JsonWriter json, final Half cancelled, final Half placed)
     {
         return json.beginObject()
             .field("cancelResult", cancelled.result())

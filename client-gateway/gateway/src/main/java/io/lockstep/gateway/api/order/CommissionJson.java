@@ -1,6 +1,6 @@
 package io.lockstep.gateway.api.order;
 
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.FeeRates;
 import io.lockstep.projection.Instrument;
 
@@ -15,9 +15,9 @@ public final class CommissionJson
     }
 
     /** The response of {@code account/commission}. */
-    public static JsonText ofMarket(final Instrument instrument, final FeeRates rates)
+    public static JsonWriter ofMarket(final Instrument instrument, final FeeRates rates)
     {
-        final JsonText json = new JsonText().beginObject().field("symbol", instrument.compactSymbol());
+        final JsonWriter json = new JsonWriter().beginObject().field("symbol", instrument.compactSymbol());
         rates(json, "standardCommission", rates, true);
         rates(json, "specialCommission", NONE, true);
         rates(json, "taxCommission", NONE, true);
@@ -25,9 +25,9 @@ public final class CommissionJson
     }
 
     /** The response of {@code order/test} with {@code computeCommissionRates}. */
-    static JsonText ofOrder(final FeeRates rates)
+    static JsonWriter ofOrder(final FeeRates rates)
     {
-        final JsonText json = new JsonText().beginObject();
+        final JsonWriter json = new JsonWriter().beginObject();
         rates(json, "standardCommissionForOrder", rates, false);
         rates(json, "specialCommissionForOrder", NONE, false);
         rates(json, "taxCommissionForOrder", NONE, false);
@@ -35,7 +35,7 @@ public final class CommissionJson
     }
 
     /** Writes a maker and a taker rate. Binance's extra buyer and seller rates are always 0. */
-    public static void rates(final JsonText json, final String name, final FeeRates rates, final boolean hasSides)
+    public static void rates(final JsonWriter json, final String name, final FeeRates rates, final boolean hasSides)
     {
         json.name(name).beginObject()
             .field("maker", rates.makerPpm(), PPM_SCALE)
@@ -47,7 +47,7 @@ public final class CommissionJson
         json.endObject();
     }
 
-    private static JsonText discount(final JsonText json)
+    private static JsonWriter discount(final JsonWriter json)
     {
         return json.name("discount").beginObject()
             .field("enabledForAccount", false)

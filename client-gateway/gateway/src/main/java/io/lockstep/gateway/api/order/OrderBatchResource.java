@@ -8,7 +8,7 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.json.JsonFields;
+import io.lockstep.gateway.json.FlatJsonParser;
 import io.lockstep.gateway.security.Permission;
 
 import java.io.IOException;
@@ -50,8 +50,8 @@ public final class OrderBatchResource
 
     private CompletableFuture<Void> place(final HttpCall call)
     {
-        final List<List<JsonFields.Field>> batch = mandatoryList(
-            call.params(), ORDERS, JsonFields::readObjects, "objects with the parameters of an order");
+        final List<List<FlatJsonParser.Field>> batch = mandatoryList(
+            call.params(), ORDERS, FlatJsonParser::readObjects, "objects with the parameters of an order");
         call.params().requireAllRead();
         meter.countOrders(call, batch.size());
         return handleEach(call, batch, (part, fields) ->
@@ -76,7 +76,7 @@ public final class OrderBatchResource
             throw OrderParams.unnamed(ORDER_IDS, CLIENT_ORDER_IDS);
         }
         final List<String> batch = mandatoryList(
-            params, isById ? ORDER_IDS : CLIENT_ORDER_IDS, JsonFields::readScalars, "ids");
+            params, isById ? ORDER_IDS : CLIENT_ORDER_IDS, FlatJsonParser::readScalars, "ids");
         params.requireAllRead();
         return handleEach(call, batch, (part, id) ->
         {

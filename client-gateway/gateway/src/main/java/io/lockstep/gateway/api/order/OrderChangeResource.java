@@ -19,7 +19,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectTable;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.CancelCollector;
 import io.lockstep.gateway.model.OrderAmendment;
@@ -211,7 +211,7 @@ public final class OrderChangeResource
         {
             throw error;
         }
-        final JsonText json = new JsonText().beginObject()
+        final JsonWriter json = new JsonWriter().beginObject()
             .field("code", REPLACE_FAILED)
             .field("msg", "Order cancel-replace failed.")
             .name("data").beginObject()
@@ -231,7 +231,7 @@ public final class OrderChangeResource
         call.reply(BAD_REQUEST, json.endObject());
     }
 
-    private static void failure(final JsonText json, final String name, final ApiException error)
+    private static void failure(final JsonWriter json, final String name, final ApiException error)
     {
         if (null == error)
         {
@@ -257,14 +257,14 @@ public final class OrderChangeResource
                 () -> call.reply(replaced(call, wanted, outcome, old, placed.fills())))));
     }
 
-    private JsonText replaced(
+    private JsonWriter replaced(
         final HttpCall call,
         final Replacement wanted,
         final Outcome outcome,
         final OrderState old,
         final List<FillReport> fills)
     {
-        final JsonText json = OrderJson.duplicate(new JsonText().beginObject(), outcome)
+        final JsonWriter json = OrderJson.duplicate(new JsonWriter().beginObject(), outcome)
             .field("cancelResult", "SUCCESS")
             .field("newOrderResult", "SUCCESS")
             .name("cancelResponse");
@@ -336,7 +336,7 @@ public final class OrderChangeResource
     }
 
     /** A retry, and each copy of it, is answered with the amendment that gave the order this quantity. */
-    private static JsonText amendedBefore(
+    private static JsonWriter amendedBefore(
         final HttpCall call,
         final ReadModel model,
         final Outcome retry,
@@ -367,7 +367,7 @@ public final class OrderChangeResource
             client.cancelAllAfter(accountId, instrumentId, TimeUnit.MILLISECONDS.toNanos(countdownMs)));
         return cluster.execute(call, command).thenAccept((outcome) ->
         {
-            final JsonText json = OrderJson.duplicate(new JsonText().beginObject(), outcome);
+            final JsonWriter json = OrderJson.duplicate(new JsonWriter().beginObject(), outcome);
             if (null != instrument)
             {
                 json.field("symbol", instrument.compactSymbol());
@@ -427,7 +427,7 @@ public final class OrderChangeResource
     }
 
     /** An order list appears once, with all its orders, at the position of its first order. */
-    private static JsonText cancelled(
+    private static JsonWriter cancelled(
         final HttpCall call,
         final List<OrderState> orders,
         final LongFunction<OrderListView> lists,
@@ -436,7 +436,7 @@ public final class OrderChangeResource
     {
         final Map<Long, List<OrderState>> byList =
             orders.stream().collect(Collectors.groupingBy(OrderState::orderListId));
-        final JsonText json = new JsonText().beginArray();
+        final JsonWriter json = new JsonWriter().beginArray();
         for (final OrderState order : orders)
         {
             final OrderListView list = lists.apply(order.orderListId());

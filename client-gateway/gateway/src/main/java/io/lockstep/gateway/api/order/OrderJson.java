@@ -4,7 +4,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Asset;
@@ -29,7 +29,7 @@ public final class OrderJson
     {
     }
 
-    static JsonText placed(
+    static JsonWriter placed(
         final HttpCall call,
         final Outcome outcome,
         final List<FillReport> fills,
@@ -37,7 +37,7 @@ public final class OrderJson
         final Detail detail,
         final ReferenceData data)
     {
-        final JsonText json = new JsonText();
+        final JsonWriter json = new JsonWriter();
         placed(call, json, outcome, fills, instrument, detail, data);
         return json;
     }
@@ -51,7 +51,7 @@ public final class OrderJson
     /** If {@code fills} is null the field is omitted, because an empty array would claim that there are none. */
     static void placed(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final Outcome outcome,
         final List<FillReport> fills,
         final Instrument instrument,
@@ -89,7 +89,7 @@ public final class OrderJson
 
     static void cancelled(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final OrderState order,
         final Outcome outcome,
         final Instrument instrument,
@@ -104,16 +104,16 @@ public final class OrderJson
     }
 
     /** Only a duplicate has the field, so a first response has Binance's fields alone. */
-    public static JsonText duplicate(final JsonText json, final Outcome outcome)
+    public static JsonWriter duplicate(final JsonWriter json, final Outcome outcome)
     {
         return outcome.isDuplicate() ? json.field("duplicate", true) : json;
     }
 
-    static JsonText amended(
+    static JsonWriter amended(
         final HttpCall call, final Outcome outcome, final Instrument instrument, final String oldClientOrderId)
     {
         final OrderState order = outcome.order();
-        final JsonText json = duplicate(new JsonText().beginObject(), outcome)
+        final JsonWriter json = duplicate(new JsonWriter().beginObject(), outcome)
             .field("transactTime", call.time(outcome.clusterTimeNs()))
             .field("executionId", outcome.eventSeq())
             .name("amendedOrder").beginObject()
@@ -138,7 +138,7 @@ public final class OrderJson
     }
 
     static void queried(
-        final HttpCall call, final JsonText json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
     {
         json.beginObject();
         identity(json, order, instrument, order.clientOrderId());
@@ -160,7 +160,7 @@ public final class OrderJson
 
     public static void trade(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final AccountTrade fill,
         final Instrument instrument,
         final ReferenceData data)
@@ -185,7 +185,7 @@ public final class OrderJson
     }
 
     public static void legacyOrder(
-        final HttpCall call, final JsonText json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
     {
         json.beginObject()
             .field("order_id", order.orderId())
@@ -207,7 +207,7 @@ public final class OrderJson
 
     public static void legacyTrade(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final AccountTrade fill,
         final Instrument instrument,
         final ReferenceData data)
@@ -243,7 +243,7 @@ public final class OrderJson
     }
 
     private static void identity(
-        final JsonText json, final OrderState order, final Instrument instrument, final String clientOrderId)
+        final JsonWriter json, final OrderState order, final Instrument instrument, final String clientOrderId)
     {
         json.field("symbol", instrument.compactSymbol())
             .field("orderId", order.orderId())
@@ -252,7 +252,7 @@ public final class OrderJson
     }
 
     private static void state(
-        final HttpCall call, final JsonText json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
     {
         json.field("price", orZero(order.price()), instrument.priceScale())
             .field("origQty", quantityOf(order), instrument.quantityScale())
@@ -286,7 +286,7 @@ public final class OrderJson
         selfTradePrevention(json, order);
     }
 
-    private static void selfTradePrevention(final JsonText json, final OrderState order)
+    private static void selfTradePrevention(final JsonWriter json, final OrderState order)
     {
         final SelfTradePrevention mode = order.selfTradePrevention();
         if (null != mode && SelfTradePrevention.NULL_VAL != mode)

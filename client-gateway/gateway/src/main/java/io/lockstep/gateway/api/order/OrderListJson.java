@@ -2,7 +2,7 @@ package io.lockstep.gateway.api.order;
 
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
@@ -20,7 +20,7 @@ final class OrderListJson
     /** Opens the list's JSON object; the caller closes it. */
     static void begin(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final OrderListView list,
         final Instrument instrument,
         final long transactionTimeNs)
@@ -33,7 +33,7 @@ final class OrderListJson
 
     static void begin(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final long orderListId,
         final ContingencyType contingencyType,
         final boolean isDone,
@@ -52,7 +52,7 @@ final class OrderListJson
             .field("symbol", instrument.compactSymbol());
     }
 
-    private static void orders(final JsonText json, final List<OrderState> orders, final Instrument instrument)
+    private static void orders(final JsonWriter json, final List<OrderState> orders, final Instrument instrument)
     {
         json.beginArray("orders");
         orders.forEach((order) -> order(json, order.orderId(), order.clientOrderId(), instrument));
@@ -62,7 +62,7 @@ final class OrderListJson
     /** Writes a list and its cancelled orders. */
     static void cancelled(
         final HttpCall call,
-        final JsonText json,
+        final JsonWriter json,
         final OrderListView list,
         final List<OrderState> orders,
         final Outcome outcome,
@@ -76,7 +76,7 @@ final class OrderListJson
     }
 
     static void order(
-        final JsonText json, final long orderId, final String clientOrderId, final Instrument instrument)
+        final JsonWriter json, final long orderId, final String clientOrderId, final Instrument instrument)
     {
         json.beginObject()
             .field("symbol", instrument.compactSymbol())

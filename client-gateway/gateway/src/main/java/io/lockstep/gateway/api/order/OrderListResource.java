@@ -14,7 +14,7 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.RejectTable;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OrderListView;
@@ -89,7 +89,7 @@ public final class OrderListResource
         return OrderState.NO_LIST == first.orderListId() ? first.orderId() : first.orderListId();
     }
 
-    private JsonText placed(
+    private JsonWriter placed(
         final HttpCall call,
         final OrderListView list,
         final AccountView account,
@@ -97,7 +97,7 @@ public final class OrderListResource
         final Instrument instrument,
         final OrderJson.Detail detail)
     {
-        final JsonText json = new JsonText();
+        final JsonWriter json = new JsonWriter();
         OrderListJson.begin(call, json, list, instrument, outcome.clusterTimeNs());
         OrderJson.duplicate(json, outcome).beginArray("orderReports");
         for (final OrderState order : list.orders())
@@ -112,10 +112,10 @@ public final class OrderListResource
     }
 
     /** The fallback without the model: the orders come from the command, and their ids follow the first order's. */
-    private static JsonText placed(
+    private static JsonWriter placed(
         final HttpCall call, final NewOrderList command, final Outcome outcome, final Instrument instrument)
     {
-        final JsonText json = new JsonText();
+        final JsonWriter json = new JsonWriter();
         if (outcome.isDuplicate())
         {
             // The ids that the gateway generated for this copy may differ from those of the placed list.
@@ -185,7 +185,7 @@ public final class OrderListResource
             .thenAccept(call::reply);
     }
 
-    private static JsonText cancelled(
+    private static JsonWriter cancelled(
         final HttpCall call,
         final ReadModel model,
         final Outcome outcome,
@@ -199,7 +199,7 @@ public final class OrderListResource
         {
             throw ApiErrors.outcomeUnknown();
         }
-        final JsonText json = new JsonText();
+        final JsonWriter json = new JsonWriter();
         OrderListJson.cancelled(call, json, list, list.orders(), outcome, instrument, cancelId);
         return json;
     }
@@ -217,7 +217,7 @@ public final class OrderListResource
                 {
                     throw HistoryPager.unknownList(name, "");
                 }
-                final JsonText json = new JsonText();
+                final JsonWriter json = new JsonWriter();
                 write(call, json, list, data);
                 call.reply(json);
             };
@@ -236,7 +236,7 @@ public final class OrderListResource
     }
 
     private static void write(
-        final HttpCall call, final JsonText json, final OrderListView list, final ReferenceData data)
+        final HttpCall call, final JsonWriter json, final OrderListView list, final ReferenceData data)
     {
         OrderListJson.begin(call, json, list, data.instrument(list.instrumentId()), list.updateTimeNs());
         json.endObject();
@@ -279,7 +279,7 @@ public final class OrderListResource
             final ReferenceData data = model.referenceData();
             history.orderLists(call, model, query, (lists) ->
             {
-                final JsonText json = new JsonText().beginArray();
+                final JsonWriter json = new JsonWriter().beginArray();
                 lists.forEach((list) -> write(call, json, list, data));
                 call.reply(json.endArray());
             }, "fromId", "startTime");

@@ -16,7 +16,7 @@ import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.RejectTable;
-import io.lockstep.gateway.json.JsonText;
+import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
@@ -161,7 +161,7 @@ public final class OrderResource
             }
             return hasRates ? CommissionJson.ofOrder(model.fees(
                 call.accountIn(model), model.referenceData().instrument(instrument.instrumentId()))) :
-                new JsonText().beginObject().endObject();
+                new JsonWriter().beginObject().endObject();
         }).thenAccept(call::reply);
     }
 
@@ -202,10 +202,10 @@ public final class OrderResource
     }
 
     /** Cancelling an order of a list cancels the whole list, so the response then describes the list. */
-    private CompletableFuture<JsonText> cancelled(
+    private CompletableFuture<JsonWriter> cancelled(
         final HttpCall call, final Cancellation wanted, final Outcome outcome, final OrderState order)
     {
-        final JsonText json = new JsonText();
+        final JsonWriter json = new JsonWriter();
         if (OrderState.NO_LIST == order.orderListId())
         {
             OrderJson.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
@@ -256,7 +256,7 @@ public final class OrderResource
     }
 
     /** The response from the model, or null if the model lacks the order, and the exchange's id for the store. */
-    private record Lookup(JsonText json, long chainId)
+    private record Lookup(JsonWriter json, long chainId)
     {
     }
 
@@ -330,17 +330,17 @@ public final class OrderResource
             NO_ID != fromOrderId || times.hasStart(), limit);
         return cluster.withModel(call, (model) -> history.orders(call, model, call.accountIn(model), query, (orders) ->
         {
-            final JsonText json = new JsonText().beginArray();
+            final JsonWriter json = new JsonWriter().beginArray();
             orders.forEach((order) -> OrderJson.queried(call, json, order, instrument));
             call.reply(json.endArray());
         }, "orderId", "startTime"));
     }
 
-    private static JsonText queried(
+    private static JsonWriter queried(
         final HttpCall call, final OrderName name, final OrderState order, final Instrument instrument)
     {
         name.requireNames(order, RejectTable.Request.QUERY);
-        final JsonText json = new JsonText();
+        final JsonWriter json = new JsonWriter();
         OrderJson.queried(call, json, order, instrument);
         return json;
     }

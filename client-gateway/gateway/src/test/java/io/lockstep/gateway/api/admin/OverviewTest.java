@@ -1,7 +1,7 @@
 package io.lockstep.gateway.api.admin;
 
 import io.lockstep.gateway.api.HttpFixture;
-import io.lockstep.gateway.security.AddressList;
+import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.settings.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ class OverviewTest
         final int silent = freePort();
         try (HttpFixture http = new HttpFixture(directory))
         {
-            http.gate.serveMetrics(AddressList.ANYWHERE, Runnable::run, () -> METRICS);
+            http.gate.serveMetrics(AddressAllowList.ANYWHERE, Runnable::run, () -> METRICS);
             http.gate.addRoutes(new OperationsResource(
                 List.of(new Endpoint("127.0.0.1", http.port()), new Endpoint("127.0.0.1", silent)),
                 () -> "own 1\n", Runnable::run, () -> 7_000)::addTo);

@@ -10,13 +10,13 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-class AddressLimitsTest
+class AddressRateLimiterTest
 {
     private static final long MINUTE_MS = 60_000;
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
     private long nowMs = 100 * DAY_MS;
-    private final AddressLimits limits = new AddressLimits(10, () -> nowMs);
+    private final AddressRateLimiter limits = new AddressRateLimiter(10, () -> nowMs);
 
     private static InetAddress address(final String text) throws UnknownHostException
     {
@@ -31,7 +31,7 @@ class AddressLimitsTest
     /** Until it is banned; returns for how many seconds. */
     private long provoke(final String address)
     {
-        for (int i = 0; i <= 10 + AddressLimits.MAX_REJECTIONS + 1; i++)
+        for (int i = 0; i <= 10 + AddressRateLimiter.MAX_REJECTIONS + 1; i++)
         {
             try
             {
@@ -100,7 +100,7 @@ class AddressLimitsTest
     {
         provoke("10.0.0.1");
         limits.use(address("10.0.0.2"), 9);
-        for (int i = 0; i < AddressLimits.MAX_ADDRESSES; i++)
+        for (int i = 0; i < AddressRateLimiter.MAX_ADDRESSES; i++)
         {
             limits.use(InetAddress.getByAddress(new byte[]{11, 0, (byte)(i >> 8), (byte)i}), 1);
         }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The IP allow list of an API key. An empty list allows every address. Immutable. */
-public final class AddressList
+public final class AddressAllowList
 {
-    public static final AddressList ANYWHERE = new AddressList(List.of(), List.of());
+    public static final AddressAllowList ANYWHERE = new AddressAllowList(List.of(), List.of());
     /** Describes the accepted syntax in error messages. */
     public static final String RULE = "IP addresses and networks such as 192.0.2.7,10.0.0.0/8,2001:db8::/32";
 
@@ -24,14 +24,14 @@ public final class AddressList
     private final List<String> texts;
     private final List<IpSubnetFilterRule> networks;
 
-    private AddressList(final List<String> texts, final List<IpSubnetFilterRule> networks)
+    private AddressAllowList(final List<String> texts, final List<IpSubnetFilterRule> networks)
     {
         this.texts = texts;
         this.networks = networks;
     }
 
     /** Parses IP addresses and CIDR networks. Returns null if any entry is invalid. */
-    public static AddressList of(final List<String> texts)
+    public static AddressAllowList of(final List<String> texts)
     {
         final List<String> stripped = new ArrayList<>();
         final List<IpSubnetFilterRule> networks = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class AddressList
             stripped.add(text.strip());
             networks.add(network);
         }
-        return new AddressList(List.copyOf(stripped), networks);
+        return new AddressAllowList(List.copyOf(stripped), networks);
     }
 
     private static IpSubnetFilterRule networkOf(final String text)

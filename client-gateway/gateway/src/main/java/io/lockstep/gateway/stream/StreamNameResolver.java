@@ -3,7 +3,7 @@ package io.lockstep.gateway.stream;
 import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
-import io.lockstep.gateway.security.ListenKeys;
+import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.projection.Instrument;
 
 import java.util.Locale;
@@ -12,16 +12,16 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Resolves a stream name, such as btcusdt@trade, or a listen key to its topic. Thread-safe. */
-public final class StreamNames
+public final class StreamNameResolver
 {
     private static final int MAX_LENGTH = 64;
     private static final Pattern LISTEN_KEY = Pattern.compile("^[0-9a-f]{64}$");
 
     private final ClusterPort port;
     private final StreamHub hub;
-    private final ListenKeys listenKeys;
+    private final ListenKeyRegistry listenKeys;
 
-    public StreamNames(final ClusterPort port, final StreamHub hub, final ListenKeys listenKeys)
+    public StreamNameResolver(final ClusterPort port, final StreamHub hub, final ListenKeyRegistry listenKeys)
     {
         this.listenKeys = listenKeys;
         this.port = port;

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * Drives a sink from a journal with the bridge's own {@link SinkRunner}, for benchmarks. Any thread may read its
  * position.
  */
-public final class RunningSink implements AutoCloseable
+public final class SinkDriver implements AutoCloseable
 {
     /** The position of a sink that has not opened its store yet. */
     public static final long NOT_OPEN = -1;
@@ -31,7 +31,7 @@ public final class RunningSink implements AutoCloseable
      * @param folder directory that is polled for operator commands.
      * @param maxEvents maximum batch size.
      */
-    public RunningSink(
+    public SinkDriver(
         final EventSink sink, final SinkStatus status, final EventJournal journal, final Path folder,
         final int maxEvents)
     {

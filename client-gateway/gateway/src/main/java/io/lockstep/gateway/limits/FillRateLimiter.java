@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * wait for its fills. The fill count is known only after matching, so the limit rejects the account's later orders.
  * Thread-safe.
  */
-public final class FillLimits
+public final class FillRateLimiter
 {
     /** Fills per command that are not charged; equals the maximum number of slices of one iceberg order. */
     static final int FREE_FILLS = 100;
@@ -21,7 +21,7 @@ public final class FillLimits
     private final EpochClock clock;
 
     /** A limit of {@link RateLimits#NONE} disables the limiter. */
-    public FillLimits(final long fillsPerSecond, final EpochClock clock)
+    public FillRateLimiter(final long fillsPerSecond, final EpochClock clock)
     {
         this.fillsPerSecond = fillsPerSecond;
         this.clock = clock;

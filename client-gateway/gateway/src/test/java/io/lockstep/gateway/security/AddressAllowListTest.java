@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class AddressListTest
+class AddressAllowListTest
 {
     @ParameterizedTest
     @CsvSource({
@@ -26,21 +26,21 @@ class AddressListTest
     void shouldHoldANetwork(final String network, final String client, final boolean isIn) throws UnknownHostException
     {
         final InetAddress address = InetAddress.getByName(client);
-        assertEquals(isIn, AddressList.of(List.of(network)).permits(address));
-        assertEquals(isIn, AddressList.of(List.of("198.51.100.1", network)).permits(address));
+        assertEquals(isIn, AddressAllowList.of(List.of(network)).permits(address));
+        assertEquals(isIn, AddressAllowList.of(List.of("198.51.100.1", network)).permits(address));
     }
 
     @Test
     void shouldNeedAnAddressOnlyWhenItIsLimited()
     {
-        assertTrue(AddressList.ANYWHERE.permits(null));
-        assertFalse(AddressList.of(List.of("0.0.0.0/0")).permits(null));
+        assertTrue(AddressAllowList.ANYWHERE.permits(null));
+        assertFalse(AddressAllowList.of(List.of("0.0.0.0/0")).permits(null));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "localhost", "10.0.0.0/33", "10.0.0.0/-1", "1.2.3.4/", "1.2.3", "::1/129", "1.2.3.4/x"})
     void shouldRejectWhatIsNoNetwork(final String text)
     {
-        assertNull(AddressList.of(List.of("192.0.2.7", text)));
+        assertNull(AddressAllowList.of(List.of("192.0.2.7", text)));
     }
 }

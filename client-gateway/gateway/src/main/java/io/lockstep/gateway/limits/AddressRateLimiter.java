@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Limits the request weight per IP address and minute. A client that keeps sending after rejections is banned for 2
  * minutes; each further ban doubles, up to 3 days. Thread-safe.
  */
-public final class AddressLimits
+public final class AddressRateLimiter
 {
     /** Rejections per minute above which an address is banned. */
     static final int MAX_REJECTIONS = 20;
@@ -43,7 +43,7 @@ public final class AddressLimits
     }
 
     /** A limit of {@link RateLimits#NONE} disables the limiter. */
-    public AddressLimits(final long weightPerMinute, final EpochClock clock)
+    public AddressRateLimiter(final long weightPerMinute, final EpochClock clock)
     {
         this.weightPerMinute = weightPerMinute;
         this.clock = clock;

@@ -11,7 +11,7 @@ import java.io.StringWriter;
  * A fluent, streaming JSON writer. A misplaced bracket or field name throws {@link IllegalStateException}. Not
  * thread-safe.
  */
-public final class JsonText
+public final class JsonWriter
 {
     private static final JsonFactory FACTORY = new JsonFactory()
         .disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT)
@@ -25,7 +25,7 @@ public final class JsonText
         void write() throws IOException;
     }
 
-    public JsonText()
+    public JsonWriter()
     {
         try
         {
@@ -37,78 +37,78 @@ public final class JsonText
         }
     }
 
-    public JsonText beginObject()
+    public JsonWriter beginObject()
     {
         return write(generator::writeStartObject);
     }
 
-    public JsonText endObject()
+    public JsonWriter endObject()
     {
         return write(generator::writeEndObject);
     }
 
-    public JsonText beginArray()
+    public JsonWriter beginArray()
     {
         return write(generator::writeStartArray);
     }
 
     /** Begins a field whose value is an array. */
-    public JsonText beginArray(final String name)
+    public JsonWriter beginArray(final String name)
     {
         return name(name).beginArray();
     }
 
-    public JsonText endArray()
+    public JsonWriter endArray()
     {
         return write(generator::writeEndArray);
     }
 
-    public JsonText name(final String name)
+    public JsonWriter name(final String name)
     {
         return write(() -> generator.writeFieldName(name));
     }
 
     /** Writes a string; null becomes JSON null. */
-    public JsonText value(final String value)
+    public JsonWriter value(final String value)
     {
         return write(() -> generator.writeString(value));
     }
 
-    public JsonText value(final long value)
+    public JsonWriter value(final long value)
     {
         return write(() -> generator.writeNumber(value));
     }
 
     /** Writes a value that is already encoded as JSON. */
-    public JsonText json(final String json)
+    public JsonWriter json(final String json)
     {
         return write(() -> generator.writeRawValue(json));
     }
 
     /** Writes a decimal as a string, so that clients do not parse it as floating point. */
-    public JsonText decimal(final long mantissa, final int scale)
+    public JsonWriter decimal(final long mantissa, final int scale)
     {
         return value(Decimals.toText(mantissa, scale));
     }
 
     /** Writes a string field; null becomes JSON null. */
-    public JsonText field(final String name, final String value)
+    public JsonWriter field(final String name, final String value)
     {
         return name(name).value(value);
     }
 
-    public JsonText field(final String name, final long value)
+    public JsonWriter field(final String name, final long value)
     {
         return name(name).value(value);
     }
 
-    public JsonText field(final String name, final boolean value)
+    public JsonWriter field(final String name, final boolean value)
     {
         return write(() -> generator.writeBooleanField(name, value));
     }
 
     /** Writes a decimal field as a string. */
-    public JsonText field(final String name, final long mantissa, final int scale)
+    public JsonWriter field(final String name, final long mantissa, final int scale)
     {
         return name(name).decimal(mantissa, scale);
     }
@@ -121,7 +121,7 @@ public final class JsonText
         return text.toString();
     }
 
-    private JsonText write(final Step step)
+    private JsonWriter write(final Step step)
     {
         try
         {

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Limits the new orders of each account per 10 seconds and per UTC day. Thread-safe. */
-public final class OrderLimits
+public final class AccountOrderLimiter
 {
     private final Map<Long, Usage> usages = new ConcurrentHashMap<>();
     private final RateLimits limits;
@@ -26,7 +26,7 @@ public final class OrderLimits
     {
     }
 
-    public OrderLimits(final RateLimits limits, final EpochClock clock)
+    public AccountOrderLimiter(final RateLimits limits, final EpochClock clock)
     {
         this.limits = limits;
         this.clock = clock;

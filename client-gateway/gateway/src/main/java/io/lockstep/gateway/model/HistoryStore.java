@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Queries the history that the read model has evicted. Every call may block. Thread-safe. */
-public interface OlderHistory
+public interface HistoryStore
 {
     /**
      * The newest entry that the model has evicted; the store must be complete up to it.

@@ -5,8 +5,8 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.model.OlderHistory;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.OrderState;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Serves evicted history from the CQL tables that the settlement bridge writes. Thread-safe. */
-public final class StoredHistory implements OlderHistory, AutoCloseable
+public final class CqlHistoryStore implements HistoryStore, AutoCloseable
 {
     private final StoreSession store;
     private final NanoClock clock;
@@ -34,7 +34,7 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
      * @param datacenter the store's datacenter that is local to the gateway.
      * @param clock for query timeouts.
      */
-    public StoredHistory(
+    public CqlHistoryStore(
         final Collection<InetSocketAddress> contacts,
         final String datacenter,
         final String keyspace,
@@ -46,7 +46,7 @@ public final class StoredHistory implements OlderHistory, AutoCloseable
     }
 
     /** Connects on first use. {@code contacts} supplies the current addresses of the contact points. */
-    public StoredHistory(
+    public CqlHistoryStore(
         final Supplier<List<InetSocketAddress>> contacts,
         final String datacenter,
         final String keyspace,

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * most one, so revoking an API key closes no other key's stream. A listen key expires an hour after its last renewal.
  * Thread-safe.
  */
-public final class ListenKeys
+public final class ListenKeyRegistry
 {
     public static final long LIFE_MS = TimeUnit.MINUTES.toMillis(60);
 
@@ -33,7 +33,7 @@ public final class ListenKeys
     {
     }
 
-    public ListenKeys(final EpochClock clock)
+    public ListenKeyRegistry(final EpochClock clock)
     {
         this.clock = clock;
     }

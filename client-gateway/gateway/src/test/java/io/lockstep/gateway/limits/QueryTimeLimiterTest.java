@@ -8,23 +8,23 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-class ReadTimeLimitsTest
+class QueryTimeLimiterTest
 {
-    private static final long LONG_NS = ReadTimeLimits.FREE_NS + ReadTimeLimits.BURST_NS / 2 + 1;
+    private static final long LONG_NS = QueryTimeLimiter.FREE_NS + QueryTimeLimiter.BURST_NS / 2 + 1;
 
     private long nowNs;
     private long threadNs;
-    private final ReadTimeLimits limits = new ReadTimeLimits(() -> nowNs, () -> threadNs);
+    private final QueryTimeLimiter limits = new QueryTimeLimiter(() -> nowNs, () -> threadNs);
 
     @Test
     void shouldNeverLimitShortQueries()
     {
         for (int i = 0; i < 10_000; i++)
         {
-            limits.run(1, () -> threadNs += ReadTimeLimits.FREE_NS);
+            limits.run(1, () -> threadNs += QueryTimeLimiter.FREE_NS);
         }
 
-        assertEquals(10_000 * ReadTimeLimits.FREE_NS, threadNs);
+        assertEquals(10_000 * QueryTimeLimiter.FREE_NS, threadNs);
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-class TimeWindowTest
+class RecvWindowValidatorTest
 {
     private static final long NOW_US = 1_700_000_000_000_000L;
 
@@ -24,7 +24,7 @@ class TimeWindowTest
     })
     void shouldAcceptInsideOfTheWindow(final String timestamp, final String recvWindow, final long expiresAtUs)
     {
-        assertEquals(expiresAtUs, TimeWindow.check(timestamp, recvWindow, NOW_US));
+        assertEquals(expiresAtUs, RecvWindowValidator.check(timestamp, recvWindow, NOW_US));
     }
 
     @ParameterizedTest
@@ -50,7 +50,7 @@ class TimeWindowTest
     void shouldRejectOutsideOfTheWindow(final String timestamp, final String recvWindow, final int code)
     {
         assertEquals(code, assertThrows(
-            ApiException.class, () -> TimeWindow.check(timestamp, recvWindow, NOW_US)).code());
+            ApiException.class, () -> RecvWindowValidator.check(timestamp, recvWindow, NOW_US)).code());
     }
 
     @ParameterizedTest
@@ -65,15 +65,16 @@ class TimeWindowTest
     void shouldTellBothTimesAndTheDifference(final String timestamp, final String recvWindow, final String detail)
     {
         assertEquals(detail, assertThrows(
-            ApiException.class, () -> TimeWindow.check(timestamp, recvWindow, NOW_US)).detail());
+            ApiException.class, () -> RecvWindowValidator.check(timestamp, recvWindow, NOW_US)).detail());
         assertEquals(
             "timestamp: with recvWindow it was good until 1699999999999; the server's time 1700000000000.001 is " +
-            "1.001 ms later, and it was not sent", TimeWindow.expired(NOW_US - 1_000, NOW_US + 1));
+            "1.001 ms later, and it was not sent", RecvWindowValidator.expired(NOW_US - 1_000, NOW_US + 1));
     }
 
     @Test
     void shouldWantATimestamp()
     {
-        assertEquals(-1102, assertThrows(ApiException.class, () -> TimeWindow.check(null, null, NOW_US)).code());
+        assertEquals(-1102, assertThrows(ApiException.class, () ->
+            RecvWindowValidator.check(null, null, NOW_US)).code());
     }
 }

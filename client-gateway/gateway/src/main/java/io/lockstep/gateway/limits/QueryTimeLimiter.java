@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * free. Queries that grow with the account, such as a page out of a million open orders, are charged. Confined to the
  * read model's thread.
  */
-public final class ReadTimeLimits
+public final class QueryTimeLimiter
 {
     static final long FREE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     /** A client may use one part in this many of the thread's time. */
@@ -23,12 +23,12 @@ public final class ReadTimeLimits
     private final NanoClock threadClock;
 
     /** Measures thread CPU time, so that clients are not charged for GC pauses or preemption. */
-    public ReadTimeLimits()
+    public QueryTimeLimiter()
     {
         this(System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
     }
 
-    ReadTimeLimits(final NanoClock clock, final NanoClock threadClock)
+    QueryTimeLimiter(final NanoClock clock, final NanoClock threadClock)
     {
         this.clock = clock;
         this.threadClock = threadClock;

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * Validates the timestamp of a signed request: {@code timestamp < server + 1000 ms} and {@code server - timestamp <=
  * recvWindow}. A timestamp is in epoch milliseconds or microseconds, distinguished by magnitude. Stateless.
  */
-public final class TimeWindow
+public final class RecvWindowValidator
 {
     public static final long DEFAULT_RECV_WINDOW_MS = 5_000;
     public static final long MAX_RECV_WINDOW_MS = 60_000;
@@ -21,7 +21,7 @@ public final class TimeWindow
     private static final long MICROSECOND_TIMESTAMPS_FROM = 100_000_000_000_000L;
     private static final int RECV_WINDOW_SCALE = 3;
 
-    private TimeWindow()
+    private RecvWindowValidator()
     {
     }
 

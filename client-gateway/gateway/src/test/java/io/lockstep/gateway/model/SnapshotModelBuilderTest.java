@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(300)
 @ExtendWith(SeedNaming.class)
-class SnapshotModelTest
+class SnapshotModelBuilderTest
 {
     private static final int COMMANDS = 4_000;
 
@@ -35,7 +35,7 @@ class SnapshotModelTest
     {
         final int snapshotAfter = new SplittableRandom(seed).nextInt(COMMANDS - 100);
         final RandomExchange exchange = new RandomExchange(seed, COMMANDS, snapshotAfter);
-        final SnapshotModel snapshot = new SnapshotModel();
+        final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
         exchange.snapshot().forEach((record) -> snapshot.onRecord(new UnsafeBuffer(record), 0));
         assertTrue(snapshot.isWhole());
 

@@ -13,7 +13,7 @@ import java.util.List;
  * Parses flat JSON objects, and arrays of them. A field is a string, number, boolean, or an array of these. Numbers
  * stay text, so no value passes through floating point. Stateless.
  */
-public final class JsonFields
+public final class FlatJsonParser
 {
     /** Receives the fields of an object in document order. */
     public interface Visitor
@@ -32,7 +32,7 @@ public final class JsonFields
             .maxNestingDepth(4).maxStringLength(4096).maxNameLength(128).maxNumberLength(64).build())
         .build();
 
-    private JsonFields()
+    private FlatJsonParser()
     {
     }
 
@@ -80,7 +80,7 @@ public final class JsonFields
      */
     public static List<String> readScalars(final String json) throws IOException
     {
-        return readList(json, JsonFields::scalar);
+        return readList(json, FlatJsonParser::scalar);
     }
 
     private interface Element<T>

@@ -10,12 +10,12 @@ import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.model.OlderHistory.Dropped;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
-import io.lockstep.gateway.store.StoredHistory;
+import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderStatus;
@@ -65,7 +65,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Tag("system")
 @Timeout(180)
-class StoredHistoryTest
+class CqlHistoryStoreTest
 {
     private static final int EVENTS = 6_000;
     private static final int QUERIES = 150;
@@ -118,18 +118,18 @@ class StoredHistoryTest
         assertEquals(List.of(), SCYLLA.queries().stream().filter((query) -> query.contains("FILTERING")).toList());
     }
 
-    private static StoredHistory open(final SettlementConfiguration configuration)
+    private static CqlHistoryStore open(final SettlementConfiguration configuration)
     {
-        return new StoredHistory(List.of(configuration.cqlContacts()), "datacenter1", configuration.cqlKeyspace(),
+        return new CqlHistoryStore(List.of(configuration.cqlContacts()), "datacenter1", configuration.cqlKeyspace(),
             configuration.cqlAccess(), SystemNanoClock.INSTANCE);
     }
 
-    private static StoredHistory open()
+    private static CqlHistoryStore open()
     {
         return open(store.through(proxy, SecuredStore.GATEWAY, KEYSPACE));
     }
 
-    private static StoredHistory open(final String keyspace)
+    private static CqlHistoryStore open(final String keyspace)
     {
         return open(store.direct(SecuredStore.GATEWAY, keyspace));
     }
@@ -148,7 +148,7 @@ class StoredHistoryTest
         final String refusal =
             assertThrows(IllegalStateException.class, () -> CqlSessions.open(guess).close()).getMessage();
         assertTrue(refusal.contains("username bridge and/or password are incorrect"), refusal);
-        try (StoredHistory history = open(guess))
+        try (CqlHistoryStore history = open(guess))
         {
             assertFalse(history.isThere());
         }
@@ -190,7 +190,7 @@ class StoredHistoryTest
         final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             for (int i = 0; i < QUERIES; i++)
@@ -221,13 +221,13 @@ class StoredHistoryTest
             closed.stream().filter((order) -> OrderState.NONE != order.trailingTimeNs()).findFirst().orElseThrow();
         final OrderState pending = MODEL.account(1001).order(pendingTrailingListId + 1);
         assertEquals(250, pending.trailingDelta());
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             assertEquals(
-                closed.stream().map(StoredHistoryTest::comparable).toList(),
+                closed.stream().map(CqlHistoryStoreTest::comparable).toList(),
                 history.orders(1001, HistoryQuery.newest(1, EVERYTHING), everything()).stream()
-                    .map(StoredHistoryTest::comparable).toList());
+                    .map(CqlHistoryStoreTest::comparable).toList());
             for (final OrderState order : List.of(trailing, pending))
             {
                 assertEquals(comparable(order), comparable(history.closedOrder(order.orderId(), MODEL.chainId())));
@@ -250,7 +250,7 @@ class StoredHistoryTest
         final OrderState trailing = LongStream.rangeClosed(1001, 1008).boxed()
             .flatMap((id) -> model.account(id).orders(HistoryQuery.newest(1, EVERYTHING)).entries().stream())
             .filter((order) -> 0 != order.trailingDelta()).findFirst().orElseThrow();
-        try (StoredHistory history = open(keyspace))
+        try (CqlHistoryStore history = open(keyspace))
         {
             assertTrue(history.isThere());
             final OrderState old = history.closedOrder(trailing.orderId(), model.chainId());
@@ -279,7 +279,7 @@ class StoredHistoryTest
         final List<AccountTrade> expected = MODEL.account(1001).trades(query).entries();
         final ScyllaProxy before = store.proxy(SCYLLA);
         final AtomicReference<ScyllaProxy> resolved = new AtomicReference<>(before);
-        try (StoredHistory history = new StoredHistory(
+        try (CqlHistoryStore history = new CqlHistoryStore(
             () -> List.of(resolved.get().address()), "datacenter1", KEYSPACE,
             store.through(before, SecuredStore.GATEWAY, KEYSPACE).cqlAccess(), SystemNanoClock.INSTANCE))
         {
@@ -305,7 +305,7 @@ class StoredHistoryTest
             store.run("UPDATE " + KEYSPACE + ".user_trades SET instrument_id = 2 WHERE user_id = " + accountId +
                 " AND bucket = 0 AND account_seq = " + seq);
         }
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             assertEquals(
@@ -320,7 +320,7 @@ class StoredHistoryTest
         final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             for (int i = 0; i < QUERIES; i++)
@@ -332,13 +332,13 @@ class StoredHistoryTest
                     query.isByTime(), query.isOldestFirst(), EVERYTHING);
                 final List<String> ended = MODEL.account(accountId).orders(unlimited).entries().stream()
                     .filter((order) -> OrderStatus.FILLED == order.status() || OrderStatus.CANCELED == order.status() ||
-                        OrderStatus.EXPIRED == order.status()).map(StoredHistoryTest::comparable).toList();
+                        OrderStatus.EXPIRED == order.status()).map(CqlHistoryStoreTest::comparable).toList();
                 final int size = Math.min(query.limit(), ended.size());
                 final List<String> expected = query.isOldestFirst() ?
                     ended.subList(0, size) : ended.subList(ended.size() - size, ended.size());
                 assertEquals(
                     String.join("\n", expected), String.join("\n", history.orders(accountId, query, everything())
-                    .stream().map(StoredHistoryTest::comparable).toList()),
+                    .stream().map(CqlHistoryStoreTest::comparable).toList()),
                     () -> "seed " + seed + ", account " + accountId + ", " + query);
                 found += size;
             }
@@ -351,7 +351,7 @@ class StoredHistoryTest
         return list.orderListId() + " of " + list.accountId() + " in " + list.instrumentId() + ' ' +
             list.contingencyType() + ' ' + list.clientListId() + ' ' + list.statusName() + " from " +
             list.createTimeNs() + " to " + list.updateTimeNs() +
-            list.orders().stream().map(StoredHistoryTest::comparable).toList();
+            list.orders().stream().map(CqlHistoryStoreTest::comparable).toList();
     }
 
     /** Also those that had ended when half of the events had come. */
@@ -363,7 +363,7 @@ class StoredHistoryTest
         final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             for (int i = 0; i < QUERIES; i++)
@@ -376,12 +376,12 @@ class StoredHistoryTest
                 final ReadModel model = random.nextBoolean() ? MODEL : half;
                 final List<String> ended = model.orderLists().lists(accountId, (list) ->
                     list.isDone() && query.isWanted(list.orderListId(), list.createTimeNs()))
-                    .stream().map(StoredHistoryTest::comparable).toList();
+                    .stream().map(CqlHistoryStoreTest::comparable).toList();
                 final int size = Math.min(query.limit(), ended.size());
                 final List<String> expected = query.isOldestFirst() ?
                     ended.subList(0, size) : ended.subList(ended.size() - size, ended.size());
                 final List<String> actual = history.orderLists(accountId, query, everything(model)).stream()
-                    .map(StoredHistoryTest::comparable).toList();
+                    .map(CqlHistoryStoreTest::comparable).toList();
                 assertEquals(String.join("\n", expected), String.join("\n", actual),
                     () -> "seed " + seed + ", account " + accountId + ", until " + model.eventSeq() + ", " + query);
                 found += size;
@@ -393,7 +393,7 @@ class StoredHistoryTest
     @Test
     void shouldFindOneOrderListByEitherId()
     {
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             final List<OrderListView> lists = MODEL.orderLists().lists(1001, OrderListView::isDone);
@@ -419,7 +419,7 @@ class StoredHistoryTest
         final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             final long lastTradeId = MODEL.book(1).trades(1).get(0).tradeId();
@@ -447,7 +447,7 @@ class StoredHistoryTest
         final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         int found = 0;
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             for (int i = 0; i < QUERIES; i++)
@@ -475,7 +475,7 @@ class StoredHistoryTest
     void shouldFindOrdersByTheIdsThatTheirAccountsGaveThem()
     {
         final long accountId = 1001;
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             final Map<String, Long> newest = new TreeMap<>();
@@ -516,7 +516,7 @@ class StoredHistoryTest
         final HistoryQuery oldest = new HistoryQuery(
             1, HistoryQuery.ANY_ORDER, 0, -1, Long.MAX_VALUE, false, true, 10);
         final OrderState firstOrder = MODEL.account(1001).orders(oldest).entries().get(0);
-        try (StoredHistory history = open(keyspace))
+        try (CqlHistoryStore history = open(keyspace))
         {
             assertTrue(history.isThere());
             final HistoryQuery newest = HistoryQuery.newest(1, 10);
@@ -534,7 +534,7 @@ class StoredHistoryTest
 
         // What an operator's reset does.
         write(configuration, events.size(), 0, events.size());
-        try (StoredHistory history = open(keyspace))
+        try (CqlHistoryStore history = open(keyspace))
         {
             assertTrue(history.isThere());
             assertEquals(
@@ -580,7 +580,7 @@ class StoredHistoryTest
         final List<Long> expected = LongStream.rangeClosed(
             isOldestFirst ? first : Math.max(first, last - limit + 1),
             isOldestFirst ? Math.min(last, first + limit - 1) : last).boxed().toList();
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             final HistoryQuery query = new HistoryQuery(
@@ -595,7 +595,7 @@ class StoredHistoryTest
     void shouldRefuseWhatTheStoreDoesNotHaveYet()
     {
         final HistoryQuery query = HistoryQuery.newest(1, 10);
-        try (StoredHistory history = open())
+        try (CqlHistoryStore history = open())
         {
             assertTrue(history.isThere());
             final Dropped ahead = new Dropped(MODEL.chainId(), MODEL.eventSeq() + 1, MODEL.clusterTimeNs());

@@ -29,7 +29,7 @@ import org.agrona.DirectBuffer;
  * Builds a read model from the records of a node snapshot: accounts, balances, open orders, instruments and fees. A
  * snapshot has no closed orders or trades, so the model treats those as evicted. Not thread-safe.
  */
-public final class SnapshotModel
+public final class SnapshotModelBuilder
 {
     /** Fixed at genesis for every exchange, so a snapshot does not store it. */
     private static final long REVENUE_ACCOUNT_ID = 1;

@@ -5,7 +5,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ConnectionUpgrade;
 import io.lockstep.gateway.stream.StreamHub;
-import io.lockstep.gateway.stream.StreamNames;
+import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.Topic;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.WriteBufferWaterMark;
@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /** Upgrades HTTP connections to WebSocket, up to the connection limit. Callable from any event loop. */
-public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
+public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
 {
     private static final String STREAMS = "/ws";
     private static final String COMBINED_STREAMS = "/stream";
@@ -37,16 +37,16 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
     private static final int HANDSHAKE_WEIGHT = 2;
 
     private final StreamHub hub;
-    private final StreamNames names;
+    private final StreamNameResolver names;
     private final WebSocketLimits limits;
     private final RequestGate gate;
     private final LongSupplier epochMicros;
     private final AtomicInteger count = new AtomicInteger();
     private final Set<WebSocketConnection> connections = ConcurrentHashMap.newKeySet();
 
-    public WebSocketGate(
+    public WebSocketAcceptor(
         final StreamHub hub,
-        final StreamNames names,
+        final StreamNameResolver names,
         final RequestGate gate,
         final WebSocketLimits limits,
         final LongSupplier epochMicros)
@@ -177,7 +177,7 @@ public final class WebSocketGate implements ConnectionUpgrade, AutoCloseable
             uri.path().substring(STREAMS.length());
         return Arrays.stream(text.split("/"))
             .filter((name) -> !name.isEmpty() &&
-                (isCombined || name.indexOf('@') >= 0 || StreamNames.isListenKey(name))).distinct().toList();
+                (isCombined || name.indexOf('@') >= 0 || StreamNameResolver.isListenKey(name))).distinct().toList();
     }
 
     private static TimeUnit timeUnit(final QueryStringDecoder uri)
