@@ -99,7 +99,8 @@ class ApiKeyFileFuzzTest
         new Fuzzer("addresses").samples("192.0.2.0/24", "fe80::1%eth0", "[::1%a]/64").tokens(TOKENS)
             .samples("::1%\nkey.x.secret=s\nkey.x.permissions=ADMIN")
             .run(
-                1_000, (bytes) -> AddressAllowList.of(List.of(new String(bytes, StandardCharsets.UTF_8))), (bytes, list) ->
+                1_000, (bytes) -> AddressAllowList.of(List.of(new String(bytes, StandardCharsets.UTF_8))),
+                (bytes, list) ->
             {
                 if (null != list)
                 {
