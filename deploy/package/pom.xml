@@ -13,6 +13,11 @@
       <groupId>io.lockstep</groupId><artifactId>launcher</artifactId><version>${project.version}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- Has the superclass of the launcher's CommandFailure. -->
+    <dependency>
+      <groupId>io.lockstep</groupId><artifactId>market</artifactId><version>${project.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -31,10 +36,6 @@
     </dependency>
     <dependency>
       <groupId>io.lockstep</groupId><artifactId>gateway</artifactId><version>${project.version}</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.lockstep</groupId><artifactId>market</artifactId><version>${project.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
