@@ -214,7 +214,7 @@ public record NodeConfiguration(
         final int nodeId = values.getInt(NODE_ID);
         if (nodeId >= members.size())
         {
-            throw values.refusal(NODE_ID, "must be an index into " + MEMBERS.name() + ", from 0 to " +
+            throw values.error(NODE_ID, "must be an index into " + MEMBERS.name() + ", from 0 to " +
                 (members.size() - 1) + ", not " + nodeId);
         }
         final int basePort = members.get(nodeId).basePort();
@@ -250,12 +250,12 @@ public record NodeConfiguration(
         final int count = values.getInt(REQUIRED_PEERS);
         if (count > others)
         {
-            throw values.refusal(
+            throw values.error(
                 REQUIRED_PEERS, "must be at most " + others + ", the number of other nodes, not " + count);
         }
         if (count > 0 && !isFound)
         {
-            throw values.refusal(REQUIRED_PEERS, "needs " + HTTP_PORT.name() + " to be the base port + " +
+            throw values.error(REQUIRED_PEERS, "needs " + HTTP_PORT.name() + " to be the base port + " +
                 HTTP_OFFSET + ", where the other nodes expect it");
         }
         return count;
@@ -268,7 +268,7 @@ public record NodeConfiguration(
         {
             if (endpoint.port() > MAX_PORT - HTTP_OFFSET)
             {
-                throw values.refusal(
+                throw values.error(
                     MEMBERS, "must have base ports up to " + (MAX_PORT - HTTP_OFFSET) + ", not " + endpoint.port());
             }
             members.add(new Member(endpoint.host(), endpoint.port()));

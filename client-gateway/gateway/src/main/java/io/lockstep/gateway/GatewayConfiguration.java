@@ -142,7 +142,7 @@ public final class GatewayConfiguration
         cqlAccess = CQL_ACCESS.of(values);
         if (null == tlsCertificateFile() != (null == tlsKeyFile()))
         {
-            throw values.refusal(TLS_KEY_FILE, "must be given with " + TLS_CERTIFICATE_FILE.name());
+            throw values.error(TLS_KEY_FILE, "must be given with " + TLS_CERTIFICATE_FILE.name());
         }
     }
 

@@ -92,7 +92,7 @@ public final class Principals
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.refusal("unknown key; must be principal.<id>.roles, .accounts or .secret");
+                throw entry.error("unknown key; must be principal.<id>.roles, .accounts or .secret");
             }
             fieldsById.computeIfAbsent(name.group(1), (id) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -116,7 +116,7 @@ public final class Principals
         if (null == secretBytes)
         {
             // Not the rule's own message, which would reveal the secret.
-            throw secret.refusal("must be " + SECRET_WORDING);
+            throw secret.error("must be " + SECRET_WORDING);
         }
         final PropertiesText.Entry accounts = fields.get("accounts");
         final String roles = ROLES.read(required(id, "roles", fields, file));
@@ -128,16 +128,16 @@ public final class Principals
         }
         catch (final NumberFormatException ex)
         {
-            throw accounts.refusal("must be account ids and ranges, such as 7,10-12");
+            throw accounts.error("must be account ids and ranges, such as 7,10-12");
         }
         catch (final IllegalArgumentException ex)
         {
-            throw (null == accounts ? secret : accounts).refusal(ex.getMessage());
+            throw (null == accounts ? secret : accounts).error(ex.getMessage());
         }
         // Checked here and not in Principal, which must still decode the principals in old logs.
         if (principal.highestAccountId() > ExchangeLimits.MAX_ID)
         {
-            throw accounts.refusal(
+            throw accounts.error(
                 "account ids must be at most " + ExchangeLimits.MAX_ID + ", not " + principal.highestAccountId());
         }
         byId.put(id, new Entry(principal, secretBytes));

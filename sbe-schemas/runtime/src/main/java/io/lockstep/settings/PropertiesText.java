@@ -40,7 +40,7 @@ public final class PropertiesText
         }
 
         /** Returns an exception whose message names this entry's key, file and line. */
-        public SettingsException refusal(final String message)
+        public SettingsException error(final String message)
         {
             final String where = place.isEmpty() ? "" : " (" + place + ")";
             return new SettingsException(ValueSanitizer.shown(key) + ": " + message + where);

@@ -192,13 +192,13 @@ public final class Rule<T>
         if (null != isKnown && entry.isRemarked() && !ValueSanitizer.withoutComment(typed).equals(typed) &&
             !isKnownName(typed))
         {
-            throw entry.refusal("ends with what looks like a comment: " + ValueSanitizer.shown(typed) +
+            throw entry.error("ends with what looks like a comment: " + ValueSanitizer.shown(typed) +
                 "; write the comment on a line of its own, or \\# for a # that belongs to the value");
         }
         final T value = parse(typed);
         if (null == value)
         {
-            throw entry.refusal("must be " + wording + ", not " + ValueSanitizer.shown(typed));
+            throw entry.error("must be " + wording + ", not " + ValueSanitizer.shown(typed));
         }
         return value;
     }

@@ -15,7 +15,7 @@ public final class SettingValues
 
     SettingValues(final Settings settings, final List<PropertiesText.Entry> typed, final String file)
     {
-        final List<String> refusals = new ArrayList<>();
+        final List<String> errors = new ArrayList<>();
         typed.stream().filter((entry) -> null != settings.findByFormerName(entry.key()))
             .forEach((entry) -> takeFormer(settings.findByFormerName(entry.key()), entry));
         for (final PropertiesText.Entry entry : typed)
@@ -28,7 +28,7 @@ public final class SettingValues
             else if (null == settings.findByFormerName(entry.key()))
             {
                 final Setting<?> similar = settings.findSimilar(entry.key());
-                refusals.add(entry.refusal("unknown key; " +
+                errors.add(entry.error("unknown key; " +
                     (null == similar ? "see --help for the valid keys" : "did you mean " + similar.name() + "?"))
                     .getMessage());
             }
@@ -41,18 +41,18 @@ public final class SettingValues
             }
             catch (final SettingsException ex)
             {
-                refusals.add(ex.getMessage());
+                errors.add(ex.getMessage());
             }
         }
-        if (!refusals.isEmpty())
+        if (!errors.isEmpty())
         {
-            throw new SettingsException(String.join(System.lineSeparator(), refusals));
+            throw new SettingsException(String.join(System.lineSeparator(), errors));
         }
     }
 
     private void takeFormer(final Setting<?> successor, final PropertiesText.Entry entry)
     {
-        warnings.add(entry.refusal("was renamed to " + successor.name() + "; the old name still works").getMessage());
+        warnings.add(entry.error("was renamed to " + successor.name() + "; the old name still works").getMessage());
         entries.put(successor, entry);
     }
 
@@ -61,7 +61,7 @@ public final class SettingValues
         final PropertiesText.Entry earlier = entries.put(setting, entry);
         if (null != earlier)
         {
-            warnings.add(entry.refusal("is set twice; this value wins").getMessage());
+            warnings.add(entry.error("is set twice; this value wins").getMessage());
         }
     }
 
@@ -82,7 +82,7 @@ public final class SettingValues
         {
             if (null != setting.defaultText() || setting.isRequired())
             {
-                throw entry.refusal("has no value; " + (setting.isRequired() ?
+                throw entry.error("has no value; " + (setting.isRequired() ?
                     "it is required" : "remove the line for the default, " + setting.defaultText()));
             }
             return null;
@@ -108,10 +108,10 @@ public final class SettingValues
     }
 
     /** Returns an exception for a value that conflicts with other settings. Its message names the key and line. */
-    public SettingsException refusal(final Setting<?> setting, final String message)
+    public SettingsException error(final Setting<?> setting, final String message)
     {
         final PropertiesText.Entry entry = entries.get(setting);
-        return null == entry ? new SettingsException(setting.name() + ": " + message) : entry.refusal(message);
+        return null == entry ? new SettingsException(setting.name() + ": " + message) : entry.error(message);
     }
 
     /** Returns warnings about deprecated key names and duplicate keys. */

@@ -76,13 +76,13 @@ public final class StoreAccess
             final StoreAccess access = new StoreAccess(this, values);
             if (null == values.get(certificateFile) != (null == values.get(certificateKeyFile)))
             {
-                throw values.refusal(certificateKeyFile, "must be given with " + certificateFile.name());
+                throw values.error(certificateKeyFile, "must be given with " + certificateFile.name());
             }
             for (final Setting<Path> file : List.of(authoritiesFile, certificateFile))
             {
                 if (null != values.get(file) && !access.isEncrypted())
                 {
-                    throw values.refusal(file, "has no effect while " + tls.name() + " is off");
+                    throw values.error(file, "has no effect while " + tls.name() + " is off");
                 }
             }
             access.login();
@@ -107,11 +107,11 @@ public final class StoreAccess
         }
         catch (final IOException ex)
         {
-            throw values.refusal(keys.keyFile, "cannot be read: " + file);
+            throw values.error(keys.keyFile, "cannot be read: " + file);
         }
         catch (final SettingsException ex)
         {
-            throw values.refusal(keys.keyFile, ex.getMessage());
+            throw values.error(keys.keyFile, ex.getMessage());
         }
     }
 
@@ -147,7 +147,7 @@ public final class StoreAccess
         }
         catch (final IOException ex)
         {
-            throw values.refusal(setting, "cannot be read as text: " + file);
+            throw values.error(setting, "cannot be read as text: " + file);
         }
     }
 
@@ -171,7 +171,7 @@ public final class StoreAccess
         }
         catch (final GeneralSecurityException | IOException ex)
         {
-            throw values.refusal(keys.tls, "cannot be set up: " + ex.getMessage());
+            throw values.error(keys.tls, "cannot be set up: " + ex.getMessage());
         }
     }
 
@@ -213,7 +213,7 @@ public final class StoreAccess
         final int begin = text.indexOf("-----BEGIN CERTIFICATE-----");
         if (begin < 0)
         {
-            throw values.refusal(setting, "must hold PEM certificates, and there is none in " + values.get(setting));
+            throw values.error(setting, "must hold PEM certificates, and there is none in " + values.get(setting));
         }
         try
         {
@@ -222,7 +222,7 @@ public final class StoreAccess
         }
         catch (final GeneralSecurityException ex)
         {
-            throw values.refusal(
+            throw values.error(
                 setting, "must hold PEM certificates; one in " + values.get(setting) + " cannot be read: " +
                 ex.getMessage());
         }
@@ -243,7 +243,7 @@ public final class StoreAccess
                 // Reported below without the cause, which could reveal key material.
             }
         }
-        throw values.refusal(keys.certificateKeyFile, "must hold a private key in PKCS#8 (BEGIN PRIVATE KEY) that " +
+        throw values.error(keys.certificateKeyFile, "must hold a private key in PKCS#8 (BEGIN PRIVATE KEY) that " +
             "belongs to an " + algorithm + " certificate: " + values.get(keys.certificateKeyFile));
     }
 }

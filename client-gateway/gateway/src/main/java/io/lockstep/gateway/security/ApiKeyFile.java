@@ -94,7 +94,7 @@ public final class ApiKeyFile
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.refusal("must be key.<apiKey>.secret, .ed25519, .account, .permissions, .addresses, " +
+                throw entry.error("must be key.<apiKey>.secret, .ed25519, .account, .permissions, .addresses, " +
                     ".clientOrderIdRule or .requireRouteSignature");
             }
             partsByKey.computeIfAbsent(name.group(1), (key) -> new HashMap<>())
@@ -371,7 +371,7 @@ public final class ApiKeyFile
         {
             if (null != secret)
             {
-                throw publicKey.refusal("conflicts with the key's secret; a key has only one of the two");
+                throw publicKey.error("conflicts with the key's secret; a key has only one of the two");
             }
             return PUBLIC_KEY.read(publicKey);
         }
@@ -381,11 +381,11 @@ public final class ApiKeyFile
         }
         if (secret.value().isEmpty())
         {
-            throw secret.refusal("has no value; it is required");
+            throw secret.error("has no value; it is required");
         }
         if (secret.isDecorated())
         {
-            LOGGER.warn(secret.refusal(
+            LOGGER.warn(secret.error(
                 "contains quotes, a space or a #, which are part of the secret; remove them unless intended")
                 .getMessage());
         }
