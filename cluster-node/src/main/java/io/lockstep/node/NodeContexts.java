@@ -61,11 +61,10 @@ final class NodeContexts implements StorageContext
     private static final int PUBLICATION_TERM_LENGTH = 1024 * 1024;
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
     static final int MAX_SESSIONS = 100;
-    /**
-     * Each replay of the log or the events fills three terms of 16 MiB. Sixteen leave a quarter of the documented 1 GiB
-     * of shared memory for the driver, the log, the event stream and client sessions.
-     */
-    private static final int MAX_REPLAYS = 16;
+    /** A replay fills three terms of 16 MiB. A quarter of the shared memory stays for live streams and sessions. */
+    private static final long SHARED_BYTES_PER_REPLAY = 64L << 20;
+    private static final int MIN_REPLAYS = 8;
+    private static final int MAX_REPLAYS = 40;
     private static final int ERROR_BUFFER_LENGTH = 1024 * 1024;
     /**
      * The local archive can be slow on an overloaded machine, as at start-up. Aeron's default timeout would then stop
@@ -177,6 +176,11 @@ final class NodeContexts implements StorageContext
             .terminationHook(terminationHook);
     }
 
+    static int maxReplays(final long sharedMemoryBytes)
+    {
+        return (int)Math.max(MIN_REPLAYS, Math.min(MAX_REPLAYS, sharedMemoryBytes / SHARED_BYTES_PER_REPLAY));
+    }
+
     Archive.Context archive()
     {
         final Archive.Context context = new Archive.Context();
@@ -203,7 +207,7 @@ final class NodeContexts implements StorageContext
             .replayChecksum(Checksums.crc32c())
             .recordingEventsEnabled(false)
             .segmentFileLength(SEGMENT_LENGTH)
-            .maxConcurrentReplays(MAX_REPLAYS)
+            .maxConcurrentReplays(maxReplays(aeronDir.getAbsoluteFile().getParentFile().getTotalSpace()))
             .connectTimeoutNs(ARCHIVE_TIMEOUT_NS)
             .errorBufferLength(ERROR_BUFFER_LENGTH)
             // Aeron stops a node whose recording is rejected for low space. Snapshots check the free space themselves.

@@ -66,9 +66,10 @@ class NodeContextsTest
         final long logTermLength = SystemUtil.parseSize(
             "log", ChannelUri.parse(contexts.consensusModule().logChannel()).get(CommonContext.TERM_LENGTH_PARAM_NAME));
         final long streamBytes = LogBufferDescriptor.PARTITION_COUNT * Math.max(logTermLength, EventStream.TERM_LENGTH);
-        final int streams = contexts.archive().maxConcurrentReplays() + LIVE_STREAMS;
+        final int streams = NodeContexts.maxReplays(1L << 30) + LIVE_STREAMS;
 
         assertTrue(streams * streamBytes + DRIVER_AND_SESSION_BYTES <= 1L << 30, streams + " streams");
+        assertEquals(40, NodeContexts.maxReplays(3L << 30), "a larger tmpfs keeps the released limit");
     }
 
     /** A timeout in the archive or in either of its two clients would end the session, and so the node. */
