@@ -38,6 +38,9 @@ public final class CassandraSpecFactory
     /** Cassandra does not start with fewer read or write threads. */
     private static final int LEAST_THREADS = 2;
     private static final int TIMER_SLACK_NS = 500_000;
+    private static final int COMPACTION_MIB_PER_S = 16;
+    /** Compaction never reaches the larger limit on few cores, and would take a whole core from the writes. */
+    private static final int SMALL_COMPACTION_MIB_PER_S = 3;
 
     private final SourceTree sources;
     private final Instance instance;
@@ -71,7 +74,8 @@ public final class CassandraSpecFactory
             .options("-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent")
             .options("-XX:+UseTransparentHugePages")
             .frugalCompiler()
-            .options("-Xms1g", "-Xmx2g", "-Xmn768m", "-Xss512k", "-XX:MaxDirectMemorySize=512m")
+            // A heap that starts smaller grows by full collections.
+            .options("-Xms2g", "-Xmx2g", "-Xmn768m", "-Xss512k", "-XX:MaxDirectMemorySize=512m")
             // Surviving objects are memtable rows, which live until the flush, so promote them early.
             .options("-XX:MaxTenuringThreshold=1")
             .options(
@@ -174,12 +178,13 @@ public final class CassandraSpecFactory
             concurrent_writes: %3$d
             native_transport_max_threads: %3$d
             concurrent_compactors: 1
-            compaction_throughput: 16MiB/s
+            compaction_throughput: %6$dMiB/s
             batch_size_warn_threshold: 128KiB
             batch_size_fail_threshold: 1MiB
             unlogged_batch_across_partitions_warn_threshold: 200
             """.formatted(settings.ports().cqlStorage(), settings.ports().cql(), threads, StoreLayout.host(node),
-            settings.stores().addresses(Instance.CASSANDRA, settings.ports().cqlStorage())) +
+            settings.stores().addresses(Instance.CASSANDRA, settings.ports().cqlStorage()),
+            JavaCommand.hasFewCores() ? SMALL_COMPACTION_MIB_PER_S : COMPACTION_MIB_PER_S) +
             CassandraRingSettings.renderYaml(settings.stores(), node);
     }
 
