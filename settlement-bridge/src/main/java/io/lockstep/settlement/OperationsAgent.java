@@ -40,7 +40,7 @@ final class OperationsAgent extends StoppableLoop
         return counts;
     }
 
-    /** Returns the time since the last successful poll. Unlike the state, this reveals a hung thread. */
+    /** Returns the time since the last successful poll. This reveals a hung thread, whose status would stay RUNNING. */
     long stalledNs()
     {
         return System.nanoTime() - workedNs;

@@ -26,8 +26,9 @@ import java.util.function.Function;
 /**
  * Copies the cluster's event stream into the journal. Only this thread appends to, discards or purges the journal.
  * <p>
- * It resumes after the journal's last event or, if the journal is empty, after the lowest sink position. If the cluster
- * cannot continue from there, it starts at event 1, which identifies the chain. If that fails too, it halts.
+ * The tail resumes after the journal's last event or, if the journal is empty, after the lowest sink position. If the
+ * cluster cannot continue from there, the tail starts at event 1, which carries the chain id. If that fails too, the
+ * tail halts.
  */
 final class TailAgent extends StoppableLoop
 {
@@ -67,7 +68,7 @@ final class TailAgent extends StoppableLoop
     private volatile String error = "";
     private volatile boolean halted;
 
-    /** @param sinks the journal keeps all events after the lowest of their positions. */
+    /** @param sinks the status of each sink. The journal keeps all events after the lowest sink position. */
     TailAgent(final EventSource source, final EventJournal journal, final List<SinkStatus> sinks)
     {
         super("tail");

@@ -19,7 +19,8 @@ import java.io.File;
 final class AeronConnection implements AutoCloseable
 {
     /**
-     * Fewer messages than fill a quarter of a receiver window, the point at which the driver sends a status message.
+     * The driver sends a status message when a quarter of the receiver window has been consumed. This many messages
+     * fill less than that quarter, so the driver is woken in time.
      */
     private static final int MESSAGES_PER_WAKEUP = 32;
 
@@ -73,7 +74,7 @@ final class AeronConnection implements AutoCloseable
         return null != sharedAeron ? sharedAeron.isClosed() : null == aeron || aeron.isClosed();
     }
 
-    /** Wakes an embedded driver, which otherwise sleeps through an offer. */
+    /** Wakes an embedded driver after an offer. A sleeping driver would not notice the new message. */
     void onOffered()
     {
         wakeups.wakeDriver();
@@ -128,9 +129,9 @@ final class AeronConnection implements AutoCloseable
     }
 
     /**
-     * Deletes the driver's directory in a shutdown hook. It takes tens of megabytes of shared memory, and a process
-     * ended by a signal does not close its client. Existing mappings stay valid, so threads that are still sending are
-     * unaffected.
+     * Deletes the driver's directory in a shutdown hook. The directory takes tens of megabytes of shared memory, and a
+     * process ended by a signal does not close its client. Existing mappings stay valid, so threads that are still
+     * sending are unaffected.
      */
     private void removeAtExit(final File folder)
     {

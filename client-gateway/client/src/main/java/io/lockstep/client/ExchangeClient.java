@@ -30,7 +30,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 {
     /**
      * The command was not sent; poll and retry. The connection, the table of pending commands or the account's order
-     * window is full, or an earlier command that must not be overtaken still awaits its response.
+     * window ({@link Context#orderWindow(int)}) is full, or an earlier command that must not be overtaken still awaits
+     * its response.
      */
     public static final long BACK_PRESSURED = -1;
     /** The command was not sent, because there is currently no session or no leader; poll and retry. */
@@ -246,8 +247,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * Sets the delay before a command without a response is resent. It doubles with each resend, up to eightfold.
-         * Default: 1 s.
+         * Sets the delay before a command without a response is resent. The delay doubles with each resend, up to eight
+         * times this value. Default: 1 s.
          */
         public Context resendIntervalNs(final long resendIntervalNs)
         {
@@ -329,11 +330,12 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * Sets how many orders and cancels an account may send, counted from its oldest one without a response, before
-         * it is back pressured: 1 to 255. Default: 128.
+         * Sets the order window: how many orders and cancels an account may send, counted from its oldest command
+         * without a response, before the account is back pressured. Range: 1 to 255. Default: 128.
          * <p>
-         * The exchange deduplicates an order against the account's open orders and a bounded set of recently closed
-         * ones. It rejects an older resend as stale, and that order's outcome is then unknown.
+         * The window keeps resends safe. The exchange deduplicates an order against the account's open orders and a
+         * bounded set of recently closed ones. It rejects the resend of an order older than that set as stale, and that
+         * order's outcome is then unknown.
          */
         public Context orderWindow(final int orderWindow)
         {

@@ -48,7 +48,8 @@ import java.util.function.ToLongFunction;
  * A resend must not undo a later command. The exchange deduplicates orders and money movements by their ids. Commands
  * that overwrite state have no such id, so only one of them is in flight at a time. While {@link #massCancel} or {@link
  * #updateAccount} awaits its response, the account's orders are back pressured. While {@link #setInstrumentStatus},
- * {@link #setFees} or {@link #setOrderRates} does, the other administrative commands of this kind are.
+ * {@link #setFees} or {@link #setOrderRates} awaits its response, further calls of these three methods and of {@link
+ * #haltTrading} are back pressured.
  */
 public abstract class ExchangeCommands
 {
@@ -84,13 +85,13 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Sends a command with audit information, which the exchange records before the command's effects. Below feature
-     * level 4 the exchange rejects the envelope, and the client resends the bare command, after any commands sent in
-     * the meantime.
+     * Sends a command in an envelope with audit information, which the exchange records before the command's effects.
+     * Below feature level 4 the exchange rejects the envelope. The client then resends the command without the
+     * envelope, so commands sent in the meantime overtake it.
      *
      * @param requestedBy a person or an API key: 1 to 64 printable ASCII characters.
      * @param reason free text of at most 128 bytes in UTF-8; may be null.
-     * @param command sends one command through the object that it is given.
+     * @param command a function that sends exactly one command through its argument.
      * @return the result of {@code command}.
      */
     public final long attributed(
@@ -109,11 +110,13 @@ public abstract class ExchangeCommands
 
     /**
      * Sends a command with an idempotency key. If the exchange already has a result for that key, the command has no
-     * effect: the listener gets a copy report, and then the original result. Requires the role GATEWAY, CASHIER or
-     * ADMIN. Below feature level 5 the client resends the command without its key, and notifies the listener.
+     * effect: the listener gets {@link ExchangeListener#onCopyReport}, and then the original result. Requires the role
+     * GATEWAY, CASHIER or ADMIN. Below feature level 5 the client resends the command without its key, and notifies the
+     * listener.
      *
      * @param key identifies the request that the command carries out.
-     * @param command sends one command through the object that it is given, possibly through {@link #attributed}.
+     * @param command a function that sends exactly one command through its argument, directly or with {@link
+     *     #attributed}.
      * @return the result of {@code command}.
      */
     public final long idempotent(final RequestKey key, final ToLongFunction<ExchangeCommands> command)
@@ -130,9 +133,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Records that the caller has rejected a request, so that retries of it get the same reject. The response is one
-     * result with this code, or a copy report and the request's original result. Requires the role GATEWAY and feature
-     * level 5.
+     * Records that the caller has rejected a request, so that retries of the request get the same reject. The response
+     * is one result with this code. If the key already has a result, the response is {@link
+     * ExchangeListener#onCopyReport} and that original result. Requires the role GATEWAY and feature level 5.
      *
      * @param code any code but NONE.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
@@ -144,8 +147,9 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Places an order. The response is one or more execution reports, or a result that rejects it. Request times
-     * increase strictly, which lets the exchange distinguish a new order from the resend of one that it has evicted.
+     * Places an order. The response is one or more execution reports, or a result that rejects the order. The client
+     * gives its orders strictly increasing request times. They let the exchange distinguish a new order from the resend
+     * of a closed order that the exchange no longer remembers.
      *
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
@@ -642,8 +646,8 @@ public abstract class ExchangeCommands
     }
 
     /**
-     * Halts every instrument in which orders can trade. The response is one result, marked as a duplicate if there was
-     * no such instrument.
+     * Halts every instrument in which orders can trade. The response is one result. If no instrument was left to halt,
+     * the result is marked as a duplicate.
      *
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */

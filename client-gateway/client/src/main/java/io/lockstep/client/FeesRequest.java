@@ -16,14 +16,17 @@ public final class FeesRequest
     {
     }
 
-    /** Sets the fee group: 0 or greater. Group 0 stands for the instrument's own rates. */
+    /** Sets the fee group: 0 or greater. With group 0, the request sets the rates of the instrument itself. */
     public FeesRequest feeGroupId(final int feeGroupId)
     {
         this.feeGroupId = feeGroupId;
         return this;
     }
 
-    /** Sets the instrument; 0 sets the group's default for instruments in which it has no specific rates. */
+    /**
+     * Sets the instrument. With 0, the request sets the fee group's default rates, which apply in every instrument for
+     * which the group has no specific rates.
+     */
     public FeesRequest instrumentId(final int instrumentId)
     {
         this.instrumentId = instrumentId;

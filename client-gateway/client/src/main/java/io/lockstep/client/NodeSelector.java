@@ -80,9 +80,9 @@ final class NodeSelector
     }
 
     /**
-     * Whether the tail must halt. Corrupt recordings never recover, so it halts at once if all nodes are BROKEN. A node
-     * that is behind or rejects the replay may recover, so that must last for the timeout, while the cluster has a
-     * leader.
+     * Whether the tail must halt. Corrupt recordings never recover, so the tail halts at once if all nodes are BROKEN.
+     * A node that is BEHIND or REJECTED may recover. With such nodes, the tail halts only after it has made no progress
+     * for the timeout, and only if the cluster has a leader.
      */
     boolean shouldHalt(final long nowNs, final long behindTimeoutNs, final BooleanSupplier leaderPresent)
     {

@@ -107,8 +107,8 @@ public final class OrderListRequest
     }
 
     /**
-     * Makes stop orders of the list trailing stops, as in {@link ExchangeClient#newTrailingStop}. Each argument is that
-     * order's trailing delta in basis points; 0 means that it does not trail.
+     * Turns the list's stop orders into trailing stops, as in {@link ExchangeClient#newTrailingStop}. Each argument is
+     * the trailing delta of the corresponding order, in basis points; 0 means that the order does not trail.
      */
     public OrderListRequest trailingDeltas(final int first, final int second, final int third)
     {

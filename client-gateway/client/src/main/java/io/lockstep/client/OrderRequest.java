@@ -114,7 +114,8 @@ public final class OrderRequest
     }
 
     /**
-     * For MARKET orders only: sets the quote amount to spend or receive. Together with a quantity, it caps the total.
+     * For MARKET orders only: sets the quote amount to spend or receive. If a base quantity is also set, this amount
+     * caps the order's total quote amount.
      */
     public OrderRequest quoteQuantity(final long quoteQuantity)
     {

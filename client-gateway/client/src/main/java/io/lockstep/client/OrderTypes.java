@@ -24,7 +24,8 @@ public final class OrderTypes
     }
 
     /**
-     * Returns true if a conditional order triggers when the last price rises to its stop price, false if when it falls.
+     * Returns true if a conditional order triggers when the last price rises to its stop price. Returns false if the
+     * order triggers when the last price falls to its stop price.
      */
     public static boolean isRising(final OrderType orderType, final Side side)
     {

@@ -6,9 +6,9 @@ import java.util.Arrays;
 
 /**
  * Limits how far each account's orders may run ahead of its oldest command without a response. The exchange
- * deduplicates orders against the open ones and a bounded set of recently closed ones. A resend from beyond that set is
- * rejected as stale, and its outcome stays unknown. An account is also blocked while it has an exclusive command in
- * flight, whose resend could undo later ones.
+ * deduplicates orders against the open ones and a bounded set of recently closed ones. The resend of an order older
+ * than that set is rejected as stale, and its outcome stays unknown. An account is also blocked while it has an
+ * exclusive command in flight: one, such as a mass cancel, whose resend could undo later commands.
  * <p>
  * Indexed by the slots of {@link PendingCommands}. Constant time, allocation-free, not thread-safe.
  */
@@ -62,7 +62,8 @@ final class OrderWindows
     }
 
     /**
-     * Records a sent command that may close an order, or that is exclusive: no other may follow before its response.
+     * Records a sent command that may close an order, or that is exclusive. After an exclusive command, the account may
+     * send nothing until the response arrives.
      */
     void add(final int slot, final long accountId, final boolean isExclusive)
     {

@@ -230,7 +230,7 @@ final class PendingCommands
         return resendAtNs[slot];
     }
 
-    /** Records a resend. The interval to the next one doubles, up to eightfold. */
+    /** Records a resend. The delay before the next resend doubles, up to eight times {@code resendIntervalNs}. */
     void onResent(final int slot, final long nowNs, final long resendIntervalNs)
     {
         resendAtNs[slot] = nowNs + (resendIntervalNs << Math.min(sendCounts[slot], 3));

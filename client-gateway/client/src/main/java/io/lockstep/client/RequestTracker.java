@@ -333,7 +333,10 @@ final class RequestTracker implements ClusterTransport.Receiver
         }
     }
 
-    /** Whether the cluster's feature level lacks the envelope. It has then not processed the command inside. */
+    /**
+     * Whether the cluster rejected the envelope because its feature level is too low. In that case the cluster has not
+     * processed the command inside the envelope.
+     */
     private boolean isUnknownEnvelope()
     {
         return RejectCode.UNKNOWN_MESSAGE == commandResult.code() &&

@@ -153,7 +153,10 @@ final class CqlChecks
         return values;
     }
 
-    /** Cassandra 4.1 and later give the period with a unit. */
+    /**
+     * Returns the commit log's sync period, or 0 unless syncing is periodic. Cassandra 4.1 and later report the period
+     * with a unit suffix.
+     */
     static long syncPeriodMs(final Map<String, String> settings)
     {
         if (!"periodic".equalsIgnoreCase(settings.get("commitlog_sync")))

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Produces the rows of the backlog tables (all but settled_trades and balances), and the history_progress rows that
- * record from which event each table group is complete. Used by one thread at a time.
+ * Produces the rows of the backlog tables (all but settled_trades and balances). It also produces the history_progress
+ * rows, which hold each table group's coverage: the range of events for which the group is complete. Used by one thread
+ * at a time.
  */
 final class BacklogRows
 {
@@ -40,9 +41,9 @@ final class BacklogRows
     }
 
     /**
-     * Loads each group's coverage, and returns the statements that record it. An omitted group's coverage does not
-     * advance beyond the current event. Orders and ledger have coverage rows only in a store that has omitted them at
-     * some time, because every release has written them completely.
+     * Loads each table group's coverage, and returns the statements that record it. The coverage of a group that the
+     * configuration omits does not advance beyond the current event. Every release writes the order and ledger tables,
+     * so they get coverage rows only in a store whose configuration has omitted them at some time.
      */
     List<Statement<?>> open(final StoreProgress progress, final long eventSeq)
     {

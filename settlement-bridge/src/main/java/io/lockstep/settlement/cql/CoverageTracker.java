@@ -6,8 +6,8 @@ import io.lockstep.settlement.source.SettlementEvent;
 import java.time.Instant;
 
 /**
- * Tracks the first event from which a group of tables is complete. Earlier rows are missing if an older release wrote
- * the store, or if the group was omitted. Single-threaded.
+ * Tracks the coverage of a group of tables: the range of events for which the group is complete. Rows of earlier events
+ * are missing if an older release wrote the store, or if the configuration omitted the group. Single-threaded.
  */
 public final class CoverageTracker
 {
@@ -15,9 +15,15 @@ public final class CoverageTracker
     static final String HISTORY = CqlSink.MAIN;
     /** The tables of {@link RowAggregator}. */
     public static final String SUMS = "sums";
-    /** The tables of {@link OrderRows}, and user_trades. The row exists only if they have ever been omitted. */
+    /**
+     * The coverage id of the tables of {@link OrderRows}, and of user_trades. Its history_progress row exists only if
+     * the configuration has ever omitted these tables.
+     */
     public static final String ORDERS = "orders";
-    /** The table balance_ledger. The row exists only if it has ever been omitted. */
+    /**
+     * The coverage id of balance_ledger. Its history_progress row exists only if the configuration has ever omitted
+     * that table.
+     */
     public static final String LEDGER = "ledger";
 
     private final EventView view = new EventView();
@@ -51,15 +57,17 @@ public final class CoverageTracker
             if (row.getLong("since_seq") <= sinceSeq && row.getLong("event_seq") >= eventSeq)
             {
                 sinceSeq = row.getLong("since_seq");
-                // Before the first event is written, the column may still hold the time of an earlier coverage.
+                // If this coverage has no event yet, since_at may still hold the time of an earlier coverage, so it is
+                // ignored.
                 sinceAt = sinceSeq > row.getLong("event_seq") ? null : row.getInstant("since_at");
             }
         }
     }
 
     /**
-     * Notes the first event of a batch. Writing continues from it without gaps, so the coverage starts at the first
-     * event after opening, or at an earlier event that a reset rewrites.
+     * Notes the first event of a batch. The coverage starts at the first event written after the sink opened. If a
+     * reset rewinds the sink to an earlier event, the start moves back to that event, because writing continues from
+     * there without gaps.
      */
     void begin(final SettlementEvent event)
     {
@@ -84,8 +92,8 @@ public final class CoverageTracker
 
     static Row row(final String id, final long sinceSeq, final Instant sinceAt, final long eventSeq)
     {
-        // A reset from event 1 ends at the same eventSeq as the partial coverage, so it needs a higher timestamp to
-        // win.
+        // After a reset to event 1, the complete coverage reaches the same eventSeq as the stored partial one. Its row
+        // needs a higher write timestamp to overwrite the stored row.
         final int rank = 1 == sinceSeq ? 1 : 0;
         return Row.of(Table.HISTORY_PROGRESS, RowMapper.MUTABLE_BASE_MICROS + eventSeq + rank)
             .set("id", id)

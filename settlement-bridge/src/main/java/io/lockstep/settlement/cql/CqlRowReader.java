@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads {@link RowReader} through a CQL session, with concurrent queries. Single-threaded. */
+/** A {@link RowReader} that reads through a CQL session, with concurrent queries. Single-threaded. */
 final class CqlRowReader implements RowReader
 {
     private static final int MAX_IN_FLIGHT = 256;

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Applies {@code schema/trading.cql}: creates missing tables and adds missing columns. A complete schema gets no DDL,
- * and only a missing keyspace needs a permission outside the keyspace. Stateless.
+ * Applies {@code schema/trading.cql}: creates missing tables and adds missing columns. No DDL runs if the schema is
+ * complete. Permissions on the keyspace suffice, unless the keyspace itself must be created. Stateless.
  */
 public final class CqlSchema
 {
@@ -37,7 +37,10 @@ public final class CqlSchema
     private static final String VERSION_TABLE = "schema_version";
     /** Key of the schema_version row that locks other bridges out while a rebuild drops the tables. */
     private static final String DROPPING = "dropping";
-    /** Longer than one DROP and its schema agreement. If the dropping bridge dies, its lock expires after this. */
+    /**
+     * The TTL of the {@link #DROPPING} lock: longer than one DROP and its schema agreement. If the bridge that drops
+     * the tables dies, the lock expires after this time.
+     */
     private static final long DROPPING_TTL_SECONDS = 4 * CqlSessions.DDL_TIMEOUT.toSeconds();
 
     private CqlSchema()

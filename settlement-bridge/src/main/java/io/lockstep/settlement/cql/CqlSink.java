@@ -28,9 +28,9 @@ import java.util.function.Consumer;
  * from which a second thread writes the other tables in larger batches. So indexes and statistics do not delay a trade
  * unless the backlog is full.
  * <p>
- * A store node that crashes may lose writes that it acknowledged but had not fsynced. So another progress row trails a
- * few seconds behind, at the position that every node has fsynced. After a node outage the sink reopens and resumes
- * from that row. Called by one thread.
+ * A store node that crashes may lose writes that it acknowledged but had not fsynced. So the progress row {@link
+ * #SYNCED} trails a few seconds behind, at the position that every node has fsynced. After a node outage the sink
+ * reopens and resumes from that row. Called by one thread.
  */
 public final class CqlSink implements EventSink
 {
@@ -56,7 +56,10 @@ public final class CqlSink implements EventSink
     private static final int MAX_TRADE_REQUESTS = 128;
     /** Shared among all shards; about one minute of events at 1,000 orders/s. */
     private static final long MAX_BACKLOG_BYTES = 32 << 20;
-    /** A store blocks writes when its fsync is late (ScyllaDB after two periods), so a write is on disk after three. */
+    /**
+     * An acknowledged write is on disk after this many commit log sync periods, because a store blocks writes when its
+     * fsync is late. ScyllaDB blocks them after two periods.
+     */
     private static final long SYNC_PERIODS = 3;
 
     private final SettlementConfiguration configuration;
@@ -134,7 +137,8 @@ public final class CqlSink implements EventSink
     public SinkPosition tryAcquireLease()
     {
         closeWriter();
-        // Start watching before the position is read, or a node crash in between would go undetected.
+        // Start watching for node restarts before the position is read. Otherwise a crash between the two steps would
+        // go undetected.
         nodes = new NodeRestartDetector(session);
         otherWriter = fence.take(new CqlLeaseTable(session, configuration.cqlKeyspace()));
         runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::isUnchanged);
@@ -241,7 +245,7 @@ public final class CqlSink implements EventSink
             runner.await();
             status.trades(last.eventSeq());
             fence.renew();
-            // The next batch or the next check awaits this write.
+            // This write is not awaited here: the next append() or check() awaits it.
             runner.send(progressStatement(range.rowId(TRADES), SinkPosition.after(last)));
             backlog.put(batch);
         }

@@ -55,7 +55,8 @@ public final class DdlRunner implements AutoCloseable
     {
         if (!hasChanged)
         {
-            // The driver would reload the schema after each statement. Disabling that also disables its agreement wait.
+            // With schema metadata enabled, the driver reloads the schema after each statement. Disabling the metadata
+            // also stops the driver from waiting for schema agreement, so this method waits itself.
             session.setSchemaMetadataEnabled(false);
             hasChanged = true;
         }
@@ -74,7 +75,7 @@ public final class DdlRunner implements AutoCloseable
 
     /**
      * Polls each node until it has applied a change. The driver learns schema versions by gossip, so its agreement
-     * check can pass on the version before the change.
+     * check can pass while all nodes still appear to have the old version.
      */
     public void awaitOnEveryNode(final Predicate<Node> hasChange)
     {

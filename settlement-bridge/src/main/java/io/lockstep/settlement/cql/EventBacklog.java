@@ -24,7 +24,7 @@ final class EventBacklog
     private boolean isFlushing;
     private Throwable failure;
 
-    /** @param intervalNs minimum time from the start of one batch to the start of the next, unless that is full. */
+    /** @param intervalNs minimum time between the starts of two batches. A full batch starts without waiting. */
     EventBacklog(final long maxBytes, final int batchEvents, final long intervalNs)
     {
         this.maxBytes = maxBytes;

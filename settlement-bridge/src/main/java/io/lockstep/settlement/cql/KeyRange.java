@@ -31,7 +31,7 @@ public record KeyRange(int number, int count)
         return isAll() || (ownerId * MULTIPLIER >>> SHIFT) % count == number - 1;
     }
 
-    /** Returns the key of this shard's own version of a control row. */
+    /** Returns the key of this shard's own copy of a progress, coverage or lease row. */
     String rowId(final String id)
     {
         return isAll() ? id : id + " " + number + "/" + count;

@@ -64,7 +64,8 @@ final class NodeRestartDetector
             probeNs = System.nanoTime();
             probe = ask();
         }
-        // The other replicas still accept writes, so the writer blocks on a slow node only once.
+        // The other replicas still accept writes, so the writer waits for a slow node only once. Later calls return at
+        // once while the probe is unanswered.
         if (isSlow && !probe.values().stream().allMatch(CompletableFuture::isDone))
         {
             return false;

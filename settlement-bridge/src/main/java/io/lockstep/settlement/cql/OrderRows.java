@@ -20,8 +20,8 @@ import io.lockstep.sbe.event.TradeDecoder;
 import java.util.List;
 
 /**
- * Builds the rows of orders and order_history as stateless patches. A column that an event does not carry is left
- * unset: it keeps its value in orders and is null in order_history. Single-threaded.
+ * Builds the rows of orders and order_history as partial updates, each from one event alone. A column that an event
+ * does not carry is left unset: it keeps its value in orders and is null in order_history. Single-threaded.
  */
 final class OrderRows
 {

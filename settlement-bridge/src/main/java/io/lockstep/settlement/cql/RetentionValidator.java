@@ -30,7 +30,8 @@ public final class RetentionValidator
     }
 
     /**
-     * Connects only when a retention ends after January 2038. If the store is down, the sink checks when it opens.
+     * Checks the retentions at start-up. It connects to the store only if a row written now would expire after January
+     * 2038. If the store is down, the sink does the check when it opens.
      *
      * @param configuration of a bridge that is starting.
      * @throws ConfigurationException when the store rejects a retention.

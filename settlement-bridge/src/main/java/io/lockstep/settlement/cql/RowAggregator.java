@@ -13,8 +13,9 @@ import java.util.Map;
  * Aggregates rows over many events. Each event contributes a delta row, and deltas with the same key are merged.
  * <p>
  * An aggregate stores the last eventSeq that it includes. So a replayed event changes nothing, and aggregation
- * continues from the stored row. That row must include all earlier events, so a period that began before the tables
- * were complete gets no aggregate. Single-threaded.
+ * continues from the stored row. The stored row must include all earlier events of its period, such as a candle's
+ * minute. So a period that began before the first aggregated event gets no aggregate, unless that is event 1.
+ * Single-threaded.
  */
 final class RowAggregator
 {

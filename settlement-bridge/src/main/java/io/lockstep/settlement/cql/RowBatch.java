@@ -17,7 +17,10 @@ import java.util.function.LongSupplier;
  */
 final class RowBatch
 {
-    /** ScyllaDB rejects write timestamps more than three days ahead of its clock. */
+    /**
+     * Write timestamps are capped this far ahead of the wall clock, because ScyllaDB rejects those more than three days
+     * ahead of its own clock.
+     */
     private static final long MAX_AHEAD_MS = TimeUnit.DAYS.toMillis(2);
 
     private final LongSupplier wallClockMs;
@@ -119,8 +122,8 @@ final class RowBatch
     }
 
     /**
-     * Records that an account's history has reached a new bucket. Readers need this to find the last bucket once the
-     * first ones have expired.
+     * Records in filled_buckets that an account's history has reached a new bucket. Readers need that row to find the
+     * account's last bucket once the first buckets have expired.
      */
     void fillTimeline(final long accountId, final long accountSeq)
     {

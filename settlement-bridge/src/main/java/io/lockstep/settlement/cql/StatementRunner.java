@@ -45,7 +45,8 @@ final class StatementRunner
 
     /**
      * @param status updated when the store is slow.
-     * @param beforeRepeat called before each retry; throws if retrying the failed statements would not be enough.
+     * @param beforeRepeat called before each retry. It throws if a store node has changed: acknowledged writes may then
+     *     be lost too, so retrying only the failed statements would not be enough.
      */
     StatementRunner(
         final CqlSession session, final SinkStatus status, final int maxInFlight, final Runnable beforeRepeat)

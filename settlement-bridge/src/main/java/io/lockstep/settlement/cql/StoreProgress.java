@@ -54,8 +54,9 @@ final class StoreProgress
     }
 
     /**
-     * Returns the position from which this shard resumes, using its own row or the common one. That is the acknowledged
-     * position if no node has restarted since it was written, and otherwise the fsynced position.
+     * Returns the position from which this shard resumes, using its own progress row or the common one. If no store
+     * node has restarted since the row was written, this is the acknowledged position. Otherwise it is the fsynced
+     * position.
      *
      * @param nodes the current {@link NodeRestartDetector#name()}.
      */
@@ -103,8 +104,8 @@ final class StoreProgress
     }
 
     /**
-     * Returns the lowest position of all shards, or null unless it is ahead of the common row and was written under the
-     * current {@link NodeRestartDetector#name()}.
+     * Returns the lowest position of all shards. Returns null if that position is not ahead of the common row, or if a
+     * shard wrote its row under a {@link NodeRestartDetector#name()} other than the current one.
      */
     SinkPosition common(final String id, final String nodes)
     {

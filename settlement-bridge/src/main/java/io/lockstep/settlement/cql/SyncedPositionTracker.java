@@ -5,7 +5,10 @@ import io.lockstep.settlement.sink.SinkPosition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Tracks the position that the store has fsynced: one that it acknowledged long enough ago. Single-threaded. */
+/**
+ * Tracks the position that the store has fsynced. A position counts as fsynced once a fixed delay has passed since the
+ * store acknowledged it, with no node crash in between. Single-threaded.
+ */
 final class SyncedPositionTracker
 {
     private final long delayNs;
