@@ -9,8 +9,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Kills the bridge, which counts as recovered once a store has acknowledged a batch. Restarts dominate the run time, so
- * each restart already arms the fail point of the next fault.
+ * Kills and restarts the bridge, which counts as recovered once a store has acknowledged a batch. Restarts dominate the
+ * run time, so each restart already arms the next fault's fail point: the named place in the code at which the bridge
+ * halts.
  */
 final class BridgeFaultInjector extends FaultInjector
 {
@@ -18,17 +19,23 @@ final class BridgeFaultInjector extends FaultInjector
     private static final Map<Store, List<String>> POINTS = Map.of(
         Store.KAFKA, List.of("BALANCES_SENT", "BALANCES_DURABLE", "OUTPUTS_SENT"),
         Store.DATABASE, List.of("ROWS_DURABLE", "PROGRESS_DURABLE"));
-    /** Exit code after both a fail point and SIGKILL. */
+    /** The bridge exits with this code when it halts at a fail point, and also when it receives SIGKILL. */
     private static final int EXIT_KILLED = 137;
     private static final int MAX_BATCHES = 4;
     private static final int MAX_LIFE_MS = 1_000;
-    /** An unavailable store can keep the bridge from reaching its fail point. After this timeout it gets SIGKILL. */
+    /**
+     * An unavailable store can keep the bridge from reaching its fail point. After this timeout the bridge gets
+     * SIGKILL.
+     */
     private static final long POINT_WITHIN_MS = 30_000;
     /** One start in this many is killed at a random time, without waiting for a batch. */
     private static final int STARTS_TO_AN_EARLY_KILL = 3;
     private static final int MAX_START_MS = 6_000;
     private static final int MAX_OWN_ENDS = 3;
-    /** After this many restarts without a write to a store, the bridge is left running until it has written one. */
+    /**
+     * After this many restarts without a write to a store, the bridge is left running until it has written to that
+     * store.
+     */
     private static final int MAX_MISSED_LIVES = 8;
 
     private final ExchangeControl exchange;
@@ -111,7 +118,9 @@ final class BridgeFaultInjector extends FaultInjector
     }
 
     /**
-     * Picks a fail point and hit count, preferring a healthy store. A starved store gets at least one complete batch.
+     * Picks a fail point and the hit at which the bridge halts there, preferring a healthy store. If a store has had no
+     * write for {@link #MAX_MISSED_LIVES} restarts, the choice lets the bridge complete at least one batch for that
+     * store.
      */
     private String point()
     {

@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 /** Injects faults into one Kafka broker at a time. */
 final class BrokerFaultInjector extends ReplicaFaultInjector
 {
-    /** Longer than the producer's request timeout and the age at which a broker rejects a record, 10 s each. */
+    /**
+     * Longer than both the producer's request timeout and the record age at which a broker rejects a record. Each is 10
+     * s.
+     */
     static final int MIN_HELD_MS = 14_000;
     /** Some followers resume while still in the ISR, others after they have dropped out of it. */
     private static final int MAX_HELD_MS = 24_000;
@@ -43,8 +46,9 @@ final class BrokerFaultInjector extends ReplicaFaultInjector
             brokers.moveLeadership();
             return 0;
         }
-        // Every second fault is the worst case. The lease's leader need not replicate that partition, so the bridge can
-        // retake the lease while the other partitions' high watermarks hide its last records.
+        // Every second fault is the worst case: it holds back the broker that leads the writer lease's partition. A
+        // leader does not fetch its own partition, so the bridge can still retake the lease. Meanwhile the high
+        // watermarks of the other partitions stall, and hide the bridge's last records.
         held = 1 == ++holds % 2 ? brokers.leaseLeader() : anyReplica();
         brokers.holdBack(held);
         return MIN_HELD_MS + random.nextInt(MAX_HELD_MS - MIN_HELD_MS);

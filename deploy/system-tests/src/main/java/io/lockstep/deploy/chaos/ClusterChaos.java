@@ -20,12 +20,21 @@ import java.util.stream.Collectors;
 public final class ClusterChaos
 {
     private static final long POLL_INTERVAL_MS = 100;
-    /** Faults between two comparisons, which bounds the history's memory. */
+    /**
+     * The number of faults after which the command history is compared with the nodes' events and then discarded. This
+     * bounds the history's memory.
+     */
     private static final int FAULTS_A_CHECK = 25;
-    /** Kept short, because the kernel writes dirty pages back after a few seconds even without fsync. */
+    /**
+     * The minimum trading time before a control run's power cut. It is short, because the kernel writes dirty pages
+     * back after a few seconds even without fsync.
+     */
     private static final int LEAST_TRAFFIC_MS = 4_000;
     private static final long BACK_WITHIN_MS = TimeUnit.MINUTES.toMillis(5);
-    /** Start attempts. On a busy machine a timeout may abort the first; a second failure means unreadable files. */
+    /**
+     * How often the nodes are started after a control run's power cut. On a busy machine a timeout may abort the first
+     * start; a second failure means that the files are unreadable.
+     */
     private static final int STARTS = 2;
 
     private final Instance instance;
@@ -49,8 +58,8 @@ public final class ClusterChaos
     /**
      * @param instance must be set up and stopped.
      * @param seed determines the faults.
-     * @param reason why this process is not under {@link NamespaceIsolation}, which limits it to process faults;
-     *     empty if it is.
+     * @param reason why this process does not run under {@link NamespaceIsolation}; empty if it does. Without
+     *     isolation, only process faults are possible.
      */
     public ClusterChaos(
         final Instance instance, final LocalExchange exchange, final Progress progress, final long seed,

@@ -65,7 +65,10 @@ final class ConsistencyChecker
         return found;
     }
 
-    /** Has all nodes hash their state at one log position, requires equal hashes, and returns the eventSeq there. */
+    /**
+     * Has all nodes hash their state at one log position, requires equal hashes, and returns the eventSeq at that
+     * position.
+     */
     private long agreedEventSeq()
     {
         final Reply reply;

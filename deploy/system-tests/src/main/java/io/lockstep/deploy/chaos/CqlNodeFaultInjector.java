@@ -4,17 +4,21 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Injects faults into one CQL node at a time. A slow node runs for one step between short pauses. It responds late,
- * often after a coordinator's timeout, but no failure detector marks it down.
+ * Injects faults into one CQL node at a time. To make a node slow, the injector pauses it repeatedly, and lets it run
+ * for one polling step between pauses. The node responds late, often after a coordinator's timeout, but no failure
+ * detector marks it down.
  */
 final class CqlNodeFaultInjector extends ReplicaFaultInjector
 {
     private static final int MIN_SLOW_MS = 4_000;
     private static final int MAX_SLOW_MS = 10_000;
-    /** Cassandra's write timeout is 2 s. */
+    /** The longest pause of a slow node. It exceeds Cassandra's write timeout of 2 s. */
     private static final int MAX_DELAY_MS = 3_000;
 
-    /** Separate from the faults' generator, because the number of pauses depends on timing. */
+    /**
+     * Draws the pause lengths. It is separate from the generator that draws the faults, because the number of pauses
+     * depends on timing and would make a seed irreproducible.
+     */
     private Random delays;
     private String slow;
     private boolean isFrozen;

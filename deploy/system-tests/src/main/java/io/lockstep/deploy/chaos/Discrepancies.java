@@ -5,8 +5,8 @@ package io.lockstep.deploy.chaos;
  *
  * @param lost acknowledged but not recorded.
  * @param doubled applied more than once.
- * @param otherwise the response contradicts the events, or the command was never sent.
- * @param disordered recorded before a command that was acknowledged before it was sent.
+ * @param otherwise the response contradicts the events, or a recorded command was never sent.
+ * @param disordered sent after another command was acknowledged, but recorded before that command.
  */
 record Discrepancies(long lost, long doubled, long otherwise, long disordered)
 {

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Injects a queue of faults into one component, each after the recovery from the last. It is a non-blocking state
- * machine, so that several injectors can share a thread and their faults overlap.
+ * Injects a queue of faults into one component, each after the component has recovered from the previous one. The
+ * injector is a non-blocking state machine, so that several injectors can share a thread and their faults overlap.
  */
 abstract class FaultInjector
 {
@@ -65,7 +65,7 @@ abstract class FaultInjector
         return faults.peek();
     }
 
-    /** The time passed to the current step. */
+    /** The {@code nowMs} argument of the current call to {@link #step}. */
     final long nowMs()
     {
         return stepMs;

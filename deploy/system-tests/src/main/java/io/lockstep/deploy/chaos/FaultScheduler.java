@@ -20,7 +20,7 @@ final class FaultScheduler
     private int replicaDone;
 
     /**
-     * @param replication in a replicated store only single replicas fail.
+     * @param replication the replicated stores. In such a store, only one replica fails at a time.
      * @param done called for each fault after its recovery.
      */
     FaultScheduler(
@@ -31,7 +31,7 @@ final class FaultScheduler
         final boolean hasBrokers = null != replication.brokers();
         final boolean hasCqlNodes = null != replication.cqlNodes();
         final Consumer<Fault> onReplica = done.andThen((fault) -> replicaDone++);
-        // A generator per injector keeps its faults independent of the others' timing.
+        // Each injector has its own random generator, so that its faults do not depend on the other injectors' timing.
         final FaultInjector kafka = hasBrokers ?
             new BrokerFaultInjector(replication, exchange, stored, next(random), onReplica) :
             new StoreFaultInjector(Store.KAFKA, exchange, stored, next(random), done);

@@ -4,7 +4,7 @@ import io.lockstep.deploy.instance.Instance;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Kills the cluster's leader and restarts it. It has recovered when it is ready again. */
+/** Kills the cluster's leader and restarts it. The fault is over when that node is ready again. */
 final class LeaderFaultInjector extends FaultInjector
 {
     private static final int MAX_AWAY_MS = 5_000;

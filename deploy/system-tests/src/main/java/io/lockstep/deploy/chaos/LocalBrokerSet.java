@@ -104,8 +104,9 @@ final class LocalBrokerSet implements BrokerSet, AutoCloseable
     }
 
     /**
-     * A deny ACL makes leaders reject the follower's fetches, which it retries. Kafka's replication throttle would not
-     * work, because it exempts replicas in the ISR. The broker's heartbeats use another principal and continue.
+     * A deny ACL makes the partition leaders reject the follower's fetches, and the follower keeps retrying. Kafka's
+     * replication throttle would not work, because it exempts replicas in the ISR. The broker's heartbeats use another
+     * principal and continue.
      */
     private static AclBinding noFetch(final String process)
     {
@@ -135,7 +136,7 @@ final class LocalBrokerSet implements BrokerSet, AutoCloseable
         });
     }
 
-    /** Makes the replica after the current leader the preferred one. */
+    /** Returns reassignments that make the next replica after each partition's current leader its preferred leader. */
     private Map<TopicPartition, Optional<NewPartitionReassignment>> rotatedReplicas()
         throws ExecutionException, InterruptedException
     {

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 
 /**
  * Injects node faults: kills, pauses, network partitions, full disks, clock jumps and power cuts. The cluster has
- * recovered when all nodes are ready and a client has received a response. As an operator should, it restarts a single
- * node only after a new leader is elected.
+ * recovered when all nodes are ready and a client has received a response. If a single node is down, the injector
+ * restarts it only once the others have a leader, as an operator should.
  */
 final class NodeFaultInjector extends FaultInjector
 {

@@ -24,7 +24,10 @@ abstract class ReplicaFaultInjector extends FaultInjector
 
     private static final long RESUMES_WITHIN_MS = TimeUnit.MINUTES.toMillis(3);
     private static final long RETURNS_WITHIN_MS = TimeUnit.MINUTES.toMillis(10);
-    /** Two, because the first batch observed may have been acknowledged before the fault. */
+    /**
+     * The number of batches that prove that the store works without the replica. One batch is not enough, because it
+     * may have been acknowledged before the fault.
+     */
     private static final int BATCHES_AS_PROOF = 2;
     private static final int MAX_BRIEF_PAUSE_MS = 4_000;
 
@@ -150,7 +153,10 @@ abstract class ReplicaFaultInjector extends FaultInjector
         };
     }
 
-    /** Advances a rolling restart. {@link #end} starts the last replica. */
+    /**
+     * Advances a rolling restart. Returns true once the last replica is stopped and settlement has resumed without it;
+     * {@link #end} then starts that replica.
+     */
     private boolean isLastStopped(final Fault which)
     {
         if (!isAway)

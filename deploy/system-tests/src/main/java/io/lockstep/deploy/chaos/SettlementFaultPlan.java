@@ -12,9 +12,9 @@ import java.util.Random;
  *
  * @param bridgeKills half of them at fail points.
  * @param kafkaFaults half kills and half pauses, or single-replica faults if the store is replicated.
- * @param databaseFaults as for Kafka.
+ * @param databaseFaults divided like {@code kafkaFaults}.
  * @param leaderKills kills of the cluster's leader.
- * @param wipes for each of journal, topics and keyspace.
+ * @param wipes how often each of the journal, the topics and the keyspace is deleted.
  */
 public record SettlementFaultPlan(int bridgeKills, int kafkaFaults, int databaseFaults, int leaderKills, int wipes)
 {
@@ -100,7 +100,10 @@ public record SettlementFaultPlan(int bridgeKills, int kafkaFaults, int database
         return shuffled(withRollingRestarts(databaseFaults, CQL_NODE_FAULTS, Fault.CQL_NODES_RESTARTED), random);
     }
 
-    /** Adds the first rolling restart only if the count also covers one fault of every other kind. */
+    /**
+     * Returns {@code number} faults. They include a rolling restart only if the number leaves room for one fault of
+     * every other kind.
+     */
     private static List<Fault> withRollingRestarts(final int number, final List<Fault> kinds, final Fault restart)
     {
         final int restarts = (number - kinds.size() + FAULTS_TO_A_ROLLING_RESTART - 1) / FAULTS_TO_A_ROLLING_RESTART;

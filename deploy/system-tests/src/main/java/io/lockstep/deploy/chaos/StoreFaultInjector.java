@@ -4,11 +4,11 @@ import io.lockstep.deploy.process.CommandFailure;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Kills or pauses an unreplicated store. It has recovered once the bridge has written to it. */
+/** Kills or pauses an unreplicated store. The store has recovered once the bridge has written to it again. */
 final class StoreFaultInjector extends FaultInjector
 {
     private static final int MAX_AWAY_MS = 3_000;
-    /** Longer than the bridge's request timeout. */
+    /** The longest pause. It exceeds the bridge's request timeout. */
     private static final int MAX_ASLEEP_MS = 12_000;
 
     private final Store store;

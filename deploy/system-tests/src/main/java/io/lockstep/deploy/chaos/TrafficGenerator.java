@@ -43,7 +43,7 @@ final class TrafficGenerator implements AutoCloseable
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long FINISH_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(3);
-    /** Sells and buys alternate at the same price, so the book stays small. */
+    /** The number of price levels in use. Each sell is followed by a buy at the same price, so the book stays small. */
     private static final int PRICES = 16;
 
     private final Thread thread = new Thread(this::run, "traffic");

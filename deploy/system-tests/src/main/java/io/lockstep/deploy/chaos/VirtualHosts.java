@@ -46,7 +46,7 @@ final class VirtualHosts
     private static final String TABLE = "ip lockstep";
     private static final int CLIENT = 254;
     private static final String MTU = "65535";
-    /** On a tmpfs that only this mount namespace sees. */
+    /** The directory of the disks' mount points, on a tmpfs that only this mount namespace sees. */
     private static final Path MOUNTS = Path.of("/run/lockstep");
     private static final String FILLER = "filler";
     private static final String CLOCK_LIBRARY = "libfaketimeMT.so.1";

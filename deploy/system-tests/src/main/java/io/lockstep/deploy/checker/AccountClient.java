@@ -21,7 +21,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class AccountClient
 {
-    /** Clock skews that the gateway still accepts: less than a second ahead, or behind within the receive window. */
+    /**
+     * Clock skews that the gateway still accepts: less than a second ahead, or behind by less than the receive window.
+     */
     static final List<Long> CLOCK_ERRORS_MS = List.of(0L, 900L, -20_000L);
 
     private static final int MAX_TRIES = 4;
@@ -164,7 +166,10 @@ final class AccountClient
         return verdict;
     }
 
-    /** Resends the same bytes. Falls back to a retry where the client library sets the request time. */
+    /**
+     * Resends the same bytes. For SBE requests whose request time is set by {@code ExchangeClient}, an exact copy is
+     * impossible, so this sends a retry instead.
+     */
     CompletableFuture<ActionResult> copy(final Request request)
     {
         return Protocol.SBE != request.protocol() || SbeCommands.canCopy(request.kind()) ?

@@ -17,7 +17,7 @@ final class AcknowledgementTracker
     {
         if (commandSeq > before(answeredNs + 1))
         {
-            // Keep only the responses that raise the maximum.
+            // Keep only the responses that raise the highest acknowledged sequence number.
             final Iterator<Long> later = commandSeqByTimeNs.tailMap(answeredNs, true).values().iterator();
             while (later.hasNext() && later.next() <= commandSeq)
             {

@@ -29,7 +29,8 @@ record ActionResult(
         /** No copy of the request was or will be applied. */
         REJECT,
         /**
-         * The exchange was busy or the timestamp was outside its window. This copy was not applied, but another may be.
+         * The exchange was busy, or the timestamp was outside the accepted time range. This copy was not applied, but
+         * another may be.
          */
         TURNED_AWAY,
         /** There was no connection, so the request never left the client. */

@@ -9,7 +9,7 @@ final class ClaimedResult
     final ActionResult verdict;
     /** Null unless the result is a success and the events contain its effect. */
     Effect effect;
-    /** When an equal action was first sent. The effect cannot be earlier. */
+    /** When a request with an equal action was first sent. The effect cannot have occurred before that time. */
     long firstAskedNs;
 
     ClaimedResult(final Attempt attempt, final ActionResult verdict)

@@ -26,7 +26,7 @@ public final class ClientChaos
 {
     private static final int REQUESTS = 50_000;
     private static final int SHORT_REQUESTS = 8_000;
-    /** Even the shortest pause is long enough for the client library to resend a command. */
+    /** Even the shortest pause is long enough for {@code ExchangeClient} to resend a command. */
     private static final int MIN_PAUSE_MS = 1_600;
     private static final int MAX_SHORT_PAUSE_MS = 2_500;
     private static final int MAX_PAUSE_MS = 10_000;

@@ -23,8 +23,8 @@ import org.agrona.CloseHelper;
 final class ClientPool implements AutoCloseable
 {
     /**
-     * One client per entry stays idle until a fault stalls the cluster, and then sends over this protocol. The other
-     * clients are blocked in earlier requests by then.
+     * For each entry, one client stays idle until a fault stalls the cluster, and then sends over the entry's protocol.
+     * The other clients cannot send then, because they are blocked in earlier requests.
      */
     private static final List<Protocol> IDLE_CLIENT_PROTOCOLS =
         List.of(Protocol.HTTP, Protocol.SBE, Protocol.KAFKA, Protocol.HTTP, Protocol.WEBSOCKET, Protocol.SBE);
@@ -66,8 +66,8 @@ final class ClientPool implements AutoCloseable
         {
             final long accountId = markets.accountId(i);
             final Random own = new Random(random.nextLong());
-            // Streams cost more than all requests together, so only half the accounts subscribe. That half covers both
-            // client order id rules and every clock skew.
+            // User data streams cost more than all requests together, so only half the accounts subscribe. That half
+            // covers both client order id rules and every clock skew.
             sockets.add(new WebSocketTransport(
                 webSockets, ports.gateway(), accountId, keys.get(accountId), history, i % 4 < 2));
             scenarios.add(new ScenarioPlayer(new AccountClient(accountId, binanceAccounts.contains(accountId),
@@ -79,8 +79,8 @@ final class ClientPool implements AutoCloseable
     }
 
     /**
-     * Returns true if the key has Binance's client order id rule. An older gateway lacks the rule, and the key then
-     * gets the default.
+     * Creates the account's API key. Returns true if the key has Binance's client order id rule, which frees an id when
+     * its order closes. An older gateway lacks that rule, and the key then gets the default rule.
      */
     private boolean createKey(final GatewayApi api, final ApiKey admin, final long accountId, final boolean isBinance)
     {

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks responses against effects: a rejected request has no effect, a successful one has exactly the effect that it
- * describes, and one with an unknown outcome has at most one.
+ * Checks responses against effects. A rejected request must have no effect, a successful request exactly the effect
+ * that its response describes, and a request with an unknown outcome at most one effect.
  */
 final class EffectChecker
 {
-    /** All claims and all recorded effects for one action, matched by equality. */
+    /** All claims ({@link ClaimedResult}) and all recorded effects for one action. Equal actions share a dossier. */
     private record Dossier(Action action, List<ClaimedResult> claims, List<Effect> effects)
     {
     }
@@ -169,8 +169,8 @@ final class EffectChecker
         }
         for (final Effect effect : dossier.effects())
         {
-            // If every request that could have caused the effect was sent after it, a rejected request caused it. A
-            // later retry that is reported as a duplicate must not hide this.
+            // If every request that may have been applied was sent after the effect occurred, then a rejected request
+            // caused the effect. A later retry that is reported as a duplicate must not hide this.
             if (causes.stream().flatMap(List::stream)
                 .allMatch((claim) -> byAnyProtocol.before(claim.attempt.sentNs()) >= effect.command().firstSeq))
             {
@@ -187,7 +187,8 @@ final class EffectChecker
             .collect(Collectors.groupingBy((claim) -> claim.effect.command()));
         for (final List<ClaimedResult> claims : successes.values())
         {
-            // Under Binance's rule, a new request is never deduplicated against an earlier request's order.
+            // Under Binance's client order id rule, a new request is never deduplicated against an earlier request's
+            // order.
             if (isPlacement(dossier.action()) &&
                 claims.stream().map(ClaimedResult::request).filter(Request::hasBinanceRule)
                 .map(Request::id).distinct().count() > 1)

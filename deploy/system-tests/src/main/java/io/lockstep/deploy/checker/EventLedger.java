@@ -29,7 +29,10 @@ final class EventLedger
     private final Map<BalanceKey, Timeline<Balance>> balances = new HashMap<>();
     private final Map<Long, Timeline<StreamRecording.BalanceUpdate>> updates = new HashMap<>();
     private final List<Effect> effects = new ArrayList<>();
-    /** Deferred, because an order's terms are complete only after the last event of its command. */
+    /**
+     * The effects of the current command. They are built when the command ends, because an order's terms are complete
+     * only after the command's last event.
+     */
     private final List<Supplier<Effect>> effectsOfCommand = new ArrayList<>();
     private final List<RecordedOrder> massCancelled = new ArrayList<>();
     private RecordedCommand command;

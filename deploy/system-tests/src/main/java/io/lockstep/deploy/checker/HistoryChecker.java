@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Checks a client history against the recorded events. It is a pure function: it reads no clock and does no I/O. */
+/**
+ * Checks a client history against the recorded events. The check is a pure function: it reads no clock and does no I/O.
+ */
 final class HistoryChecker
 {
     private HistoryChecker()

@@ -8,10 +8,10 @@ import io.lockstep.tools.MarketSetup;
 import java.util.List;
 
 /**
- * The assets, markets and accounts of one seed. All scales are 0 and ticks and lots are 1, so numbers are identical in
- * every protocol and in the events.
+ * The assets, markets and accounts of one seed. All scales are 0, and tick and lot sizes are 1, so numbers are
+ * identical in every protocol and in the events.
  *
- * @param round index of the seed on its exchange, from 0.
+ * @param round how many seeds have run on this exchange before this one.
  */
 record Markets(int round)
 {

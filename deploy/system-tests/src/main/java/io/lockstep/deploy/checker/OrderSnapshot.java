@@ -5,8 +5,8 @@ import io.lockstep.sbe.common.OrderStatus;
 /**
  * An order's state at one moment, from a response or from the events.
  *
- * @param status NEW also for an untriggered stop.
- * @param quantity 0 in the events of an order by quote quantity.
+ * @param status an untriggered stop also counts as NEW.
+ * @param quantity 0 if the snapshot comes from the events and the order was placed by quote quantity.
  */
 record OrderSnapshot(long orderId, OrderStatus status, long price, long quantity, long filled, long filledQuote)
 {

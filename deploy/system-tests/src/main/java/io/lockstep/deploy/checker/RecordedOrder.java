@@ -19,8 +19,8 @@ final class RecordedOrder
     /** 0 if the order is not in a list. */
     long listId;
     /**
-     * The event in which the owner cancelled, replaced or renamed the order. After it, both client order id rules allow
-     * reuse of the id.
+     * The eventSeq at which the owner cancelled, replaced or renamed the order. After that event, both client order id
+     * rules allow reuse of the id.
      */
     long idFreedSeq = NEVER;
 
@@ -39,8 +39,8 @@ final class RecordedOrder
     }
 
     /**
-     * Corrects the last report's status. Only the event after its last trade shows that an order by quote quantity is
-     * filled.
+     * Corrects the last report's status. This is needed for an order placed by quote quantity: only the event after its
+     * last trade shows that it is filled.
      */
     void restate(final OrderStatus status)
     {

@@ -13,7 +13,10 @@ record Request(
     long id, Protocol protocol, RequestKind kind, boolean hasBinanceRule, long timestampMs, List<Action> actions,
     Target target)
 {
-    /** Identifies the order or list to change or read: by the exchange's id, or by the client id if that is 0. */
+    /**
+     * Identifies the order or list to change or read: by {@code orderId}, or by {@code clientId} if {@code orderId} is
+     * 0.
+     */
     record Target(long orderId, String clientId)
     {
         static final Target NONE = new Target(0, "");

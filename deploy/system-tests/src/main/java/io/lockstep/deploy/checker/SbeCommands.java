@@ -93,7 +93,8 @@ final class SbeCommands
     }
 
     /**
-     * Returns true if the caller sets the request time and so can send an exact copy. Otherwise only the library can.
+     * Returns true if the caller sets the request time, and so can send an exact copy of the request. For all other
+     * kinds, {@link ExchangeClient} sets the time, so only its automatic resends are exact copies.
      */
     static boolean canCopy(final RequestKind kind)
     {

@@ -28,8 +28,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Sends requests over {@link ExchangeClient} sessions with default resends, one session per clock skew. One thread
- * polls them all.
+ * Sends requests over {@link ExchangeClient} sessions, one session per clock skew. The sessions keep the default
+ * setting for automatic resends. One thread polls them all.
  */
 final class SbeTransport implements Transport, AutoCloseable
 {

@@ -36,7 +36,10 @@ final class ScenarioPlayer
     private final Random random;
     private final List<Runnable> deck = new ArrayList<>();
     private int nextCard;
-    /** Increases with each use, so that funds left by an unknown outcome cannot cover the next request. */
+    /**
+     * The amount of the scarce asset in the next request that must be rejected. It increases with each use, so that
+     * funds left over after an unknown outcome cannot cover that request.
+     */
     private long scarceAmount;
 
     ScenarioPlayer(final AccountClient trader, final Markets markets, final int client, final Random random)
@@ -171,8 +174,9 @@ final class ScenarioPlayer
         if ((RequestKind.AMEND_AND_RENAME == kind || RequestKind.MOVE == kind) &&
             AccountClient.clockErrorMs(accountId) < 0)
         {
-            // Use SBE for a client whose clock is behind. An order stamped with the gateway's time would make the later
-            // move stale, and after a rename every later order over SBE.
+            // Use SBE for a client whose clock is behind. The gateway would stamp the order with its own, later time.
+            // The cluster would then reject this client's move as STALE_REQUEST, and after a rename it would likewise
+            // reject the client's later orders over SBE.
             trader.prefer(Protocol.SBE);
         }
         final int market = markets.shared();
@@ -233,7 +237,10 @@ final class ScenarioPlayer
         sometimesRepeat(request);
     }
 
-    /** Uses one client order id three times: for an order that closes, for a retry of it, and for a different order. */
+    /**
+     * Uses one client order id three times: for an order that closes, for a retry of that order, and for a different
+     * order.
+     */
     private void reuseId()
     {
         final int market = markets.shared();
@@ -268,8 +275,8 @@ final class ScenarioPlayer
     }
 
     /**
-     * Places a market order by quote quantity whose remainder affords a lot at the last price but none at the next. The
-     * order thus closes without a final trade.
+     * Places a market order by quote quantity. Its remaining budget could buy one more lot at the last traded price,
+     * but not at the next price level. The order thus closes without a final trade.
      */
     private void spendBudget()
     {
@@ -352,8 +359,8 @@ final class ScenarioPlayer
     }
 
     /**
-     * Withdraws or sells an asset that the account lacks, and deposits it shortly after. A copy of the rejected request
-     * must not succeed then.
+     * Withdraws or sells an asset that the account lacks, and deposits the asset shortly after. A copy of the rejected
+     * request must not succeed after the deposit.
      */
     private void askTooEarly(final boolean isOrder, final boolean sendsCopy)
     {

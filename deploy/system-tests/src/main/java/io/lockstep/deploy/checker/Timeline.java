@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The successive values of an order or a balance. Only a command's final value may be visible to clients. */
+/**
+ * The successive values of an order or a balance. If a command changes the value several times, clients may see only
+ * the last of these values.
+ */
 final class Timeline<T>
 {
     record Entry<T>(RecordedCommand command, T value)

@@ -31,10 +31,16 @@ public final class LoadGenerator
     /** The load client's maximum duration. */
     private static final long LONGEST_CLIENT_S = TimeUnit.DAYS.toSeconds(1);
     private static final long LEAST_PART_S = 10;
-    /** Enough orders to fill the gateway's bounded history, so that its heap stops growing. */
+    /**
+     * Enough orders to fill the gateway's bounded history of orders and trades, so that the gateway's heap stops
+     * growing.
+     */
     private static final int FILL_ORDERS = 1_000_000;
     private static final int FILL_RATE = 1_000;
-    /** The fill takes at most a fifth of the run, which is within the first quarter that the report ignores. */
+    /**
+     * Filling the gateway's history takes at most a fifth of the run. It thus ends within the first quarter, which the
+     * soak report ignores.
+     */
     private static final int FILL_SHARE = 5;
     /** Added to a client's timeout, for creating accounts and awaiting the last responses. */
     private static final long SPARE_MS = TimeUnit.MINUTES.toMillis(5);
