@@ -27,7 +27,8 @@ public final class ClusterClients
      */
     public static BlockingClient connect(final Instance instance, final String principal)
     {
-        // Named after the instance, so that stopping the instance also removes the directory of a killed tool.
+        // The driver's directory is named after the instance, so that stopping the instance also removes a directory
+        // that a killed tool left behind.
         final Path aeronDir = instance.aeronDir("tool-" + principal + "-" + ProcessHandle.current().pid());
         MediaDriver startedDriver = null;
         try

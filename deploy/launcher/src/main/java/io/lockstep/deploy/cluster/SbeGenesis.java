@@ -10,8 +10,9 @@ import io.lockstep.tools.Reply;
 import java.util.Map;
 
 /**
- * Sends Genesis to a cluster that has no event yet. The command is idempotent for one chain id. A cluster with events
- * is raised to the latest feature level instead, which is safe because all nodes of an instance run this release.
+ * Sends the Genesis command to a cluster that has no event yet. Repeating the command with the same chain id has no
+ * effect. A cluster with events is raised to the latest feature level instead, which is safe because all nodes of an
+ * instance run this release.
  */
 public final class SbeGenesis implements ChainGenesis
 {

@@ -134,7 +134,8 @@ final class CapacityBench implements Callable<Integer>
         final Path modelFile = instance.data(Instance.GATEWAY).resolve("read-model");
         final long filledMs = System.currentTimeMillis();
         final BooleanSupplier isSaved = () -> modelFile.toFile().lastModified() > filledMs;
-        // The interval between saves grows with the model, so kill after a timeout even if none has happened.
+        // The interval between saves grows with the read model, so kill the gateway after a timeout even if it has not
+        // saved yet.
         trade("before the kill", () -> isSaved.getAsBoolean() || System.currentTimeMillis() - filledMs > SAVE_WAIT_MS);
         say("model file: %,d MB, saved %s the last order of the fill", modelFile.toFile().length() >> 20,
             isSaved.getAsBoolean() ? "after" : "before");
@@ -211,8 +212,8 @@ final class CapacityBench implements Callable<Integer>
     }
 
     /**
-     * Reads from the gateway's log how it rebuilt its read model: with few events it replays them and skips the
-     * snapshot.
+     * Reads from the gateway's log how the gateway rebuilt its read model. If there are few events, the gateway replays
+     * them and skips the snapshot.
      */
     private String modelSource()
     {

@@ -14,7 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code down} command: stops all processes. One that exceeds its shutdown timeout is killed and reported. */
+/**
+ * The {@code down} command: stops all processes. A process that exceeds its shutdown timeout is killed and reported.
+ */
 @Command(
     name = "down",
     mixinStandardHelpOptions = true,

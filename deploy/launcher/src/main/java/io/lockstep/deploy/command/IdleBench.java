@@ -129,7 +129,10 @@ final class IdleBench implements Callable<Integer>
         return new Sample(System.nanoTime(), usedNs);
     }
 
-    /** The load client's start-up time is unknown, so the measured window is counted back from its exit. */
+    /**
+     * Samples the CPU times under load. The load client's start-up time is unknown, so the measured period is counted
+     * back from the client's exit.
+     */
     private List<Sample> sampleUnderLoad(final TextTable latencies) throws IOException
     {
         final List<Sample> samples = new CopyOnWriteArrayList<>();

@@ -42,7 +42,10 @@ public final class PortOptions
         description = "Base port of node 0; the others follow 100 apart. Default: 20000")
     private Integer nodes;
 
-    /** Whether an option names a specific port. {@code --free-ports} does not: the current ports may satisfy it. */
+    /**
+     * Whether an option names a specific port. {@code --free-ports} does not count, because the instance keeps its
+     * current ports if they are free.
+     */
     boolean given()
     {
         final boolean first = null != choice && null != choice.from;

@@ -220,7 +220,10 @@ public final class SettlementCommand implements Runnable
         return note;
     }
 
-    /** A request fails if the sink has halted: the store may reject it, or the original cause may persist. */
+    /**
+     * A request counts as failed if the sink is halted afterwards: the store may have rejected the request, or the
+     * cause of an earlier halt may persist.
+     */
     static int exitCode(final boolean done, final String note)
     {
         return done && !note.startsWith("HALTED") ? 0 : 1;

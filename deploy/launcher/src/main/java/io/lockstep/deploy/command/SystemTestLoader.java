@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.function.IntSupplier;
 
 /**
- * Runs a class of {@code deploy/system-tests} by name, because that module depends on the launcher. The class runs in
- * the launcher's JVM, so that Ctrl-C and SIGTERM reach its shutdown hooks directly. Stateless.
+ * Loads a class of {@code deploy/system-tests} by name and runs it. A direct reference is impossible, because that
+ * module depends on the launcher. The class runs in the launcher's JVM, so that Ctrl-C and SIGTERM reach its shutdown
+ * hooks directly. Stateless.
  */
 final class SystemTestLoader
 {

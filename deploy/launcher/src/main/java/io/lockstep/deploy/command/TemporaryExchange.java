@@ -118,7 +118,10 @@ public final class TemporaryExchange
         delete();
     }
 
-    /** Deletes the settings first, so that {@link #deleteRemains} cleans up after a partial deletion. */
+    /**
+     * Deletes the settings first. If the deletion is interrupted, the directory then no longer counts as an instance,
+     * and the next command's {@link #deleteRemains} removes the rest.
+     */
     private void delete()
     {
         instance.forget();

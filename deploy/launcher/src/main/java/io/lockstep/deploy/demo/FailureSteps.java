@@ -64,7 +64,8 @@ final class FailureSteps
     }
 
     /**
-     * Kills the bridge under load, when Kafka and the CQL store hold different prefixes of the first batch of orders.
+     * Kills the bridge between two batches of orders. At that moment Kafka and the CQL store have each stored a
+     * different part of the first batch.
      */
     void killTheBridge()
     {

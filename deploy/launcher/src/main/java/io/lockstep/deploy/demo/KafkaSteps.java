@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class KafkaSteps
 {
-    /** Deposits that {@link #payInAndOut()} applies. */
+    /** The number of deposits that {@link #payInAndOut()} applies. */
     static final int DEPOSITS = 1;
 
     private final DemoContext world;

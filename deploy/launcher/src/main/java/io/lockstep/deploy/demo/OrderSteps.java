@@ -16,9 +16,9 @@ import static io.lockstep.deploy.demo.DemoClient.USDT;
  */
 final class OrderSteps
 {
-    /** Trades in all steps of this class and of {@link ControlSteps}. */
+    /** The number of trades in all steps of this class and of {@link ControlSteps}. */
     static final int TRADES = 9;
-    /** Three assets for each of three users. */
+    /** The number of deposits: one in each of three assets, for each of three users. */
     static final int DEPOSITS = 9;
 
     /** Each user's initial deposits, by asset id. */

@@ -73,7 +73,7 @@ public record StoreLayout(int brokers, int cqlNodes)
         return Instance.STORES.stream().filter(process::startsWith).findFirst().orElse(process);
     }
 
-    /** The number of a store's server, or 1 for any other process. */
+    /** The replica number of a store's process, such as 2 for {@code kafka2}; 1 for any other process. */
     public static int replicaOf(final String process)
     {
         final String suffix = process.substring(storeOf(process).length());

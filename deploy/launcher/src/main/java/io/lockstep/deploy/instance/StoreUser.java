@@ -13,7 +13,7 @@ public enum StoreUser
     SUPERUSER,
     /** Authenticates the brokers to each other and to the controllers. */
     BROKER,
-    /** Injects faults into Kafka: moves partition leadership and throttles replication. */
+    /** Injects faults into Kafka: moves partition leadership and blocks a follower's replication. */
     OPERATOR,
     /** The settlement bridge and the verifier. */
     BRIDGE,

@@ -30,7 +30,8 @@ final class CassandraRingSettings
             options.addAll(List.of(
                 // With one replica of system_auth, all logins would fail while that node is down.
                 "-Dcassandra.system_auth.default_rf=" + stores.cqlNodes(),
-                // Also the retry interval until a quorum is up.
+                // Cassandra also uses this delay as the interval at which it retries creating the superuser until a
+                // quorum is up.
                 "-Dcassandra.superuser_setup_delay_ms=1000",
                 "-Dcassandra.ring_delay_ms=2000",
                 "-Dcassandra.shutdown_announce_in_ms=200"));

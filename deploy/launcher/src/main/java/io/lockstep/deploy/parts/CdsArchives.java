@@ -54,7 +54,10 @@ public final class CdsArchives
         return Boolean.getBoolean(ALWAYS) || machine.getSystemLoadAverage() < machine.getAvailableProcessors();
     }
 
-    /** Replicas share one archive. Only the first writes it, and only in runs long enough to benefit. */
+    /**
+     * Whether this server of a store writes the CDS archive. Replicas share one archive. Only the first replica writes
+     * it, and only in runs long enough to benefit, which set {@link #ALWAYS}.
+     */
     static boolean isWrittenBy(final StoreLayout stores, final String store, final int replica)
     {
         return stores.isReplicated(store) ? 1 == replica && Boolean.getBoolean(ALWAYS) : hasTimeToWrite();
@@ -114,8 +117,8 @@ public final class CdsArchives
     }
 
     /**
-     * Moves newly dumped archives into the cache, and deletes older ones of the same kind. A JVM that still has one
-     * mapped is unaffected.
+     * Moves newly dumped archives into the cache, and deletes older archives of the same kind. A JVM that still has a
+     * deleted archive mapped is unaffected.
      */
     void keep()
     {

@@ -42,7 +42,8 @@ final class CheckoutJars implements ModuleJars
         jars.add(ownJar(module).orElseThrow(() -> notBuilt(module)));
         for (final Path jar : readClasspath(module))
         {
-            // A module built alone lists its siblings' installed jars, which may be stale.
+            // If a module was built alone, its class path names the other Lockstep modules' jars in the local Maven
+            // repository. Those may be stale, so prefer the jars in the checkout.
             jars.add(jar.toString().contains(GROUP) ? sibling(jar) : jar);
         }
         return List.copyOf(jars);

@@ -15,11 +15,20 @@ import java.util.List;
  */
 public final class ExchangeParts
 {
-    /** Restart window: on a busy machine an internal timeout may abort a process's first start. */
+    /**
+     * For this long, a process that exits before it is ready is restarted. On a busy machine an internal timeout may
+     * abort a process's first start.
+     */
     private static final long RETRY_FOR_MS = 40_000;
-    /** The bridge needs far less; the rest covers the buffers of the baseline runs with the stores' plain clients. */
+    /**
+     * The heap of the settlement benchmark. The bridge needs far less; the rest holds the buffers of the baseline runs,
+     * which write with the plain Kafka and CQL clients.
+     */
     private static final String BENCH_HEAP = "3g";
-    /** At 1,000 orders/s this halves the nodes' CPU time, and leaves more for the stores. */
+    /**
+     * The nodes' {@code group.commit.ms} when they share few cores with the stores. At 1,000 orders/s it halves the
+     * nodes' CPU time, which leaves more for the stores.
+     */
     private static final int GROUP_COMMIT_MS = 5;
     private static final String LOOPBACK = "127.0.0.1";
     static final int UNSAFE_WARNS_FROM_FEATURE = 24;
@@ -68,7 +77,7 @@ public final class ExchangeParts
     }
 
     /**
-     * The command line that adds a backup to {@code folder} and deletes the oldest.
+     * The command line that adds a backup to {@code folder} and deletes the oldest backups.
      *
      * @param options the retention count and the metrics file.
      */
@@ -110,7 +119,7 @@ public final class ExchangeParts
             classpath("settlement-bridge"), "io.lockstep.settlement.verify.Verify", arguments.toArray(String[]::new));
     }
 
-    /** The command line of the load client. The options follow the instance's endpoints and key files. */
+    /** The command line of the load client: the instance's endpoints and key files, followed by {@code options}. */
     public List<String> loadCommand(final List<String> options)
     {
         return loadCommand(java("load").quickCompiler(), "io.lockstep.benchmarks.load.LoadClient", options);
@@ -118,7 +127,8 @@ public final class ExchangeParts
 
     public List<String> gatewayBenchCommand(final List<String> options)
     {
-        // The baseline server inherits these options, and must get the same JIT settings as the gateway.
+        // The benchmark's baseline, a bare HTTP server, inherits this JVM's options, and must get the same JIT settings
+        // as the gateway.
         return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.gateway.GatewayBench", options);
     }
 

@@ -49,8 +49,8 @@ final class JavaCommand
     }
 
     /**
-     * On few cores, uses C1 only. For processes that do little work per order, where C2 costs more in the first minutes
-     * than it saves. The others use {@link #lateCompiler}.
+     * On few cores, uses C1 only. This suits processes that do little work per order, where C2 costs more in the first
+     * minutes than it saves. Other processes use {@link #lateCompiler}.
      */
     JavaCommand quickCompiler()
     {
@@ -69,8 +69,8 @@ final class JavaCommand
     }
 
     /**
-     * Like {@link #lateCompiler}, and limits inlining, which dominates C2's time. For the bridge and Cassandra, whose
-     * large hot paths run as slow profiling code until C2 has compiled them.
+     * Like {@link #lateCompiler}, but also limits inlining, which dominates C2's compile time. This suits the bridge
+     * and Cassandra, whose large hot paths run as slow profiling code until C2 has compiled them.
      */
     JavaCommand frugalCompiler()
     {

@@ -54,7 +54,8 @@ public final class KafkaSecurity
         }
         users.append(user(StoreUser.SUPERUSER.login(), StoreUser.SUPERUSER.password(instance)));
         users.append(user(StoreUser.OPERATOR.login(), StoreUser.OPERATOR.password(instance)));
-        // The controllers must be superusers, because the ACLs are in the metadata log that they have yet to replicate.
+        // The controllers must be superusers. The ACLs are stored in the metadata log, so they cannot authorise the
+        // replication of that log at start-up.
         final String controller = StoreUser.BROKER.login();
         return """
             inter.broker.listener.name=SASL_PLAINTEXT

@@ -91,8 +91,9 @@ public final class KafkaSpecFactory
         final String voters = IntStream.rangeClosed(1, brokers)
             .mapToObj((id) -> id + "@" + StoreLayout.host(id) + ":" + controllerPort).collect(Collectors.joining(","));
         final String protocol = settings.stores().isSecured() ? "SASL_PLAINTEXT" : "PLAINTEXT";
-        // The broker session is short, because a restarted broker waits for its old session to expire. The idle
-        // interval is 0, because an idle controller would otherwise fsync a no-op record twice a second.
+        // broker.session.timeout.ms is short, because a restarted broker waits for its old session to expire.
+        // metadata.max.idle.interval.ms is 0, because an idle controller would otherwise fsync a no-op record twice a
+        // second.
         return """
             process.roles=broker,controller
             node.id=%4$d

@@ -171,7 +171,8 @@ public final class LocalExchange
             supervisor.expect(missing);
             startTrading(nodes, gateway);
             market.forEach(this::start);
-            // The bridge may start before the stores: it retries them, and journals the nodes' events meanwhile.
+            // The bridge may start before the stores: it keeps trying to connect, and journals the nodes' events
+            // meanwhile.
             bridge.forEach(this::start);
             stores.forEach(this::start);
             supervisor.awaitReady(market, Await.TIMEOUT_MS);

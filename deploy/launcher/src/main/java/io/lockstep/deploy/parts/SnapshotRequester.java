@@ -28,9 +28,9 @@ public final class SnapshotRequester
     }
 
     /**
-     * Snapshots one node at a time, leader first, so that the other two keep trading. With {@code snapshot.mode=pause}
-     * the leader's request snapshots all nodes at once. If a node exceeds its share of the timeout, the next one
-     * starts.
+     * Snapshots one node at a time, leader first, so that the other two keep trading. With {@code snapshot.mode=pause},
+     * the request to the leader makes all nodes take a snapshot at once. If a node exceeds its share of the timeout,
+     * the next node is asked without waiting further.
      *
      * @param timeoutMs for all nodes together.
      * @return the consensus log position of the oldest new snapshot.

@@ -40,7 +40,7 @@ public final class ToolCommand
      * Runs the report that plots a soak run's metrics and flags resource growth.
      *
      * @param minutes length of the period to report, ending now.
-     * @param isSteady true if the run skipped the phase that fills memory.
+     * @param isSteady true if the run skipped the phase that fills the gateway's history.
      * @param out directory for the plots.
      */
     public static List<String> soakReport(
@@ -57,7 +57,7 @@ public final class ToolCommand
         return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.soak.SoakReport", arguments);
     }
 
-    /** Runs the bridge benchmark without stores, which suffices for {@code --help} only. */
+    /** Runs the bridge benchmark without any store configuration. Use it only for {@code --help}. */
     public static List<String> settlementBench(final SourceTree sources, final List<String> arguments)
     {
         return java(sources, CLUSTER_MODULE, SETTLEMENT_BENCH, arguments);

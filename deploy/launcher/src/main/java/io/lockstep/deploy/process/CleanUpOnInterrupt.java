@@ -6,8 +6,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Runs an action under a shutdown hook that cleans up on Ctrl-C or SIGTERM. Unlike {@link AbortOnInterrupt}, it
- * interrupts the action and waits for it first, so that the two do not modify files concurrently. Thread-safe.
+ * Runs an action under a shutdown hook that cleans up on Ctrl-C or SIGTERM. Unlike in {@link AbortOnInterrupt}, the
+ * hook first interrupts the action and waits for it to end, so that action and clean-up do not modify files
+ * concurrently. Thread-safe.
  */
 public final class CleanUpOnInterrupt
 {

@@ -11,8 +11,8 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * Locates the {@code java} executable for child processes. Lockstep's use the launcher's; Cassandra 5.0 needs exactly
- * Java 17. Stateless.
+ * Locates the {@code java} executable for child processes. Lockstep's own processes use the same executable as the
+ * launcher; Cassandra 5.0 needs exactly Java 17. Stateless.
  */
 public final class JavaHomes
 {

@@ -11,8 +11,8 @@ import java.util.List;
  * @param workingDirectory receives the JVM's crash files.
  * @param log to which standard output and standard error are appended.
  * @param endpoint shown in the progress message.
- * @param retryForMs a process that exits before it is ready is restarted during this window, and at least twice; 0 for
- *     no restarts.
+ * @param retryForMs for how long a process that exits before it is ready is restarted. It gets at least two restarts
+ *     even if they take longer. 0 disables restarts.
  * @param prepare runs on the calling thread just before the start.
  */
 public record ProcessSpec(

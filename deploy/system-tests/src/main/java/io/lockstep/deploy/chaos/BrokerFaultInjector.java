@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 final class BrokerFaultInjector extends ReplicaFaultInjector
 {
     /**
-     * Longer than both the producer's request timeout and the record age at which a broker rejects a record. Each is 10
-     * s.
+     * Longer than two limits of 10 s each: the producer's request timeout, and the age at which a broker rejects a
+     * record.
      */
     static final int MIN_HELD_MS = 14_000;
     /** Some followers resume while still in the ISR, others after they have dropped out of it. */
