@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
  * The writer lease of a CQL store or of one shard. The holder keeps incrementing the epoch of the lease row, and
  * another bridge takes over when the epoch stops advancing.
  * <p>
- * A bridge prefers the shards in {@code cql.ranges.own}. It takes any other shard only while that has no writer, and
- * hands it back when the preferred bridge requests it in a second row.
+ * A bridge prefers the shards in {@code cql.ranges.own}. It takes any other shard only while that shard has no writer.
+ * The preferred bridge requests such a shard by updating a separate row, and the holder then hands the shard back.
  * <p>
  * Late writes of a former holder are harmless, because every bridge writes identical rows. Thread-safe.
  */
@@ -21,8 +21,9 @@ final class WriterFence
     private static final long EXPIRES_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long RENEWED_EVERY_NS = TimeUnit.SECONDS.toNanos(2);
     /**
-     * Shorter than a rebuild, in which another shard's writer drops and recreates the tables. A writer that missed the
-     * rebuild would record progress for rows that are gone.
+     * The renewal interval in a sharded store. It is shorter than a rebuild, in which another shard's writer drops and
+     * recreates the tables, so a renewal detects every rebuild. A writer that missed one would record progress for rows
+     * that are gone.
      */
     private static final long SHARED_RENEWED_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final String NOBODY = "nobody";

@@ -106,7 +106,10 @@ final class AuditRecordMapper implements RecordMapper
         orderEvents = 0;
     }
 
-    /** Adds one change. It starts the record itself for commands of older clients, which have no attribution. */
+    /**
+     * Adds one change to the current record. Commands of older clients have no attribution event to start the record,
+     * so it is started here if necessary.
+     */
     private void change(final EventView view, final String name, final Fields fields) throws IOException
     {
         if (null == out)

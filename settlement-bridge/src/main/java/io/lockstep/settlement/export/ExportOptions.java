@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  * @param mic market identifier code of the venue.
  * @param lei legal entity identifier of the venue's operator, or empty.
  * @param dtis digital token identifiers by asset code.
- * @param format version of the order records. In format 1, displayed quantity and priority ignore the book's state.
+ * @param format version of the order records. Format 1 computes an order's displayed quantity from its own terms
+ *     instead of the book, and ignores the priority that an iceberg loses when it replenishes.
  */
 record ExportOptions(String mic, String lei, Map<String, String> dtis, int format)
 {

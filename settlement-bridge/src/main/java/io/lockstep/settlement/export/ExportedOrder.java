@@ -4,10 +4,12 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 
 /**
- * An order of the shared projection, with the values that only order records need. Valid until the next event.
+ * An order of the {@link io.lockstep.projection.OrderProjection}, with the values that only order records need. Valid
+ * until the next event.
  *
  * @param priorityNs when the order was accepted, activated or last moved to another price.
- * @param requeuedNs the same, or when an iceberg later replenished its displayed quantity and so lost its priority.
+ * @param requeuedNs equal to {@code priorityNs}, unless an iceberg has since replenished its displayed quantity and so
+ *     lost its priority; then the time of that replenishment.
  */
 record ExportedOrder(OrderView view, long priorityNs, long requeuedNs)
 {

@@ -12,7 +12,8 @@ enum OrderEvent
     PARTLY_FILLED("PARF", "PARF"),
     FILLED("FILL", "FILL"),
     /**
-     * The remaining quote quantity is less than one lot. In auth.118 a FILL must name a trade, so this is an expiry.
+     * An order by quote quantity ended because the remaining amount is worth less than one lot. In auth.118 a FILL must
+     * name a trade, so there this is an expiry.
      */
     BUDGET_SPENT("FILL", "EXPI"),
     CANCELLED("CAME", "CAME"),

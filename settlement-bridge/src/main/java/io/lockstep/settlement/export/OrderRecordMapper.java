@@ -144,7 +144,9 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
             nextSequence(), timeNs(), order, order.isExhausted() ? OrderEvent.FILLED : OrderEvent.PARTLY_FILLED, fill));
     }
 
-    /** Adds the time priority to an order, and evicts it if the order has closed. */
+    /**
+     * Returns the order with its time priority. If the order has closed, its entries in the priority maps are removed.
+     */
     private ExportedOrder export(final OrderView order)
     {
         final long orderId = order.orderId();

@@ -26,18 +26,21 @@ import java.util.function.LongSupplier;
  * Sends Kafka records and awaits their acknowledgements. One thread sends and waits; callbacks run on the producer's
  * thread.
  * <p>
- * The first record to a partition, and the first after a long idle period, is acknowledged before more are sent. A
- * broker has no sequence state for a new topic or an expired producer id, and would accept in-flight batches out of
- * order.
+ * The first record to a partition, and the first after a long idle period, is acknowledged before more are sent. The
+ * reason: a broker has no sequence state for a new topic or an expired producer id, and would accept in-flight batches
+ * out of order.
  * <p>
- * After {@link #expect}, a partition's offsets must be consecutive. A higher offset means another writer, and a lower
- * one means that the brokers lost acknowledged records.
+ * After {@link #expect}, a partition's offsets must be consecutive. An offset above the expected one means that another
+ * producer has written, and an offset below it means that the brokers lost acknowledged records.
  */
 final class AckTrackingProducer
 {
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(60);
-    /** Well below producer.id.expiration.ms, which is one day by default. */
+    /**
+     * After this long without a send to a partition, the next record is sent alone. Well below
+     * producer.id.expiration.ms, which is one day by default.
+     */
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long ANY_OFFSET = -1;
     /** Acknowledgements unpark the waiting thread; this only paces the checks for a stall. */
@@ -181,7 +184,8 @@ final class AckTrackingProducer
             return new KafkaException(
                 metadata + " acknowledged where offset " + expectedOffset + " was expected: another writer");
         }
-        // The newest record now hides the gap, so reopening the sink would not detect it.
+        // Halt instead of reopening. The record just appended hides the loss, because a reopened sink resumes from the
+        // partition's last record.
         return new SinkHaltedException(metadata.topic() + " has lost acknowledged records, or was recreated: " +
             "partition " + metadata.partition() + " went back from offset " + expectedOffset + " to " +
             metadata.offset() + "; rebuild it: settlement rebuild-topic " + metadata.topic());

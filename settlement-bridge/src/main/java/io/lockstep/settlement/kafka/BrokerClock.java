@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Estimates the brokers' time: the append time of a lease record, advanced by {@link System#nanoTime()}. Records carry
- * this time, so their topic's timestamp limit fences late requests regardless of this machine's clock. Single-threaded.
+ * Estimates the brokers' time: the append time of a lease record, advanced by {@link System#nanoTime()}. The bridge
+ * timestamps its records with this time, and the brokers reject records that are too old. That fences the late requests
+ * of a former writer, regardless of this machine's clock. Single-threaded.
  */
 public final class BrokerClock
 {
@@ -52,8 +53,9 @@ public final class BrokerClock
     }
 
     /**
-     * Sets the clock from the next lease renewal. A probe record forces the lease holder to reopen, so one is written
-     * only if no renewal arrives.
+     * Sets the clock from the append time of the next lease renewal. If no renewal arrives, this appends a probe record
+     * to the lease topic and uses its time. The probe is a last resort, because it forces the lease holder to reopen
+     * its sink.
      */
     public void synchronise(
         final TopicPartition lease, final TopicTailReader tails, final Producer<byte[], byte[]> producer)

@@ -148,7 +148,10 @@ public final class BrokerProbes implements AutoCloseable
         return existing.size() + " of " + KafkaTopics.ALL.size() + " exist";
     }
 
-    /** Tests the delete permission on a missing topic, so that no topic is created that cannot be removed. */
+    /**
+     * Tests the permission to delete topics, by deleting one that does not exist. This runs before any scratch topic is
+     * created, so that none is left that the user cannot remove.
+     */
     public String scratchRights() throws Exception
     {
         try
@@ -208,7 +211,7 @@ public final class BrokerProbes implements AutoCloseable
         {
             final TopicPartition partition = partition(CLOCKS, info.partition());
             final long beforeMs = System.currentTimeMillis();
-            // A broker that ignores LogAppendTime returns this create time of 1.
+            // The record's create time is 1. Reading 1 back shows that the broker ignores LogAppendTime.
             final long offset = producer.send(new ProducerRecord<>(partition.topic(), info.partition(), 1L, null,
                 new byte[1])).get(TIMEOUT_S, TimeUnit.SECONDS).offset();
             final long afterMs = System.currentTimeMillis();
@@ -236,7 +239,10 @@ public final class BrokerProbes implements AutoCloseable
         return "a record that is " + ageMs + " ms old is rejected";
     }
 
-    /** Checks that idempotent writes get consecutive offsets, and can be read back by time up to the settled end. */
+    /**
+     * Checks that idempotent writes get consecutive offsets, and that a lookup by timestamp reads them all back, up to
+     * the end offset that {@link EndOffsetResolver} finds.
+     */
     public String writeAndResume() throws Exception
     {
         final List<TopicPartition> partitions =

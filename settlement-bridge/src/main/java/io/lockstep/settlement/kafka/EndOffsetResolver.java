@@ -37,7 +37,10 @@ public final class EndOffsetResolver
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long RETRY_MS = 50;
     private static final int REQUEST_TIMEOUT_MS = 2_000;
-    /** Replicas expire idle producers at different times, so older ones are not compared. */
+    /**
+     * Only producers that wrote within this time are compared between replicas, because the replicas expire idle
+     * producers at different times.
+     */
     private static final long RECENT_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final Admin admin;
@@ -114,7 +117,10 @@ public final class EndOffsetResolver
         return null;
     }
 
-    /** A replica derives its producers' last sequence numbers from its own log, uncommitted records included. */
+    /**
+     * Returns, by broker, the last batch of each recent producer. A replica derives these from its own log, uncommitted
+     * records included, so equal results mean equal logs.
+     */
     private Map<Integer, Set<LastBatch>> logs(final TopicPartition partition) throws Exception
     {
         final Map<Integer, KafkaFuture<PartitionProducerState>> answers = new HashMap<>();
@@ -138,8 +144,8 @@ public final class EndOffsetResolver
             }
             catch (final ExecutionException ex)
             {
-                // Redpanda's followers reject this query. Raft never elects a follower with a stale tail over a
-                // committed term.
+                // Redpanda's followers reject this query, and can be left out: once the leader has committed in its
+                // term, Raft never elects a follower whose log ends with stale records.
                 if (!(ex.getCause() instanceof NotLeaderOrFollowerException))
                 {
                     throw ex;

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Records for this bridge's next session whether Kafka records may still be in flight. It is memory-mapped, so it
- * survives a killed process. Losing it costs only a wait, because the lease then assumes records in flight.
- * Single-threaded.
+ * Tells this bridge's next session whether Kafka records may still be in flight. The marker is memory-mapped, so it
+ * survives a killed process. If the file is lost, the {@link WriterLease} assumes that records are in flight, which
+ * costs only a wait. Single-threaded.
  */
 final class InFlightMarker
 {
@@ -30,7 +30,10 @@ final class InFlightMarker
         buffer = ByteBuffer.allocate(LENGTH);
     }
 
-    /** Maps the marker in the journal directory. Without that directory, as outside a bridge, it uses the heap. */
+    /**
+     * Maps the marker's file in the journal directory. If that directory does not exist, as when no bridge runs here,
+     * the marker is kept on the heap.
+     */
     static InFlightMarker open(final Path directory) throws IOException
     {
         return Files.isDirectory(directory) ? new InFlightMarker(directory) : new InFlightMarker();
@@ -50,7 +53,9 @@ final class InFlightMarker
         }
     }
 
-    /** Returns false if the lease record was written without updating this marker, which is then stale. */
+    /**
+     * Returns whether this marker was updated for the lease record at the given offset. If not, the marker is stale.
+     */
     boolean covers(final long leaseOffset)
     {
         return leaseOffset < buffer.getLong(LEASE_END_OFFSET);

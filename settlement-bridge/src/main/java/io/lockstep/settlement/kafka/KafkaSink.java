@@ -37,9 +37,9 @@ import java.util.function.Consumer;
  * <p>
  * A batch is written to reference.data and balance.events first, and to engine.outputs only after those are
  * acknowledged. So the last record of engine.outputs is the sink's position, and records that the other topics hold
- * beyond it are not written again. Within a session, the idempotent producer prevents loss, duplicates and reordering.
- * A new session fences earlier ones with the {@link WriterLease}, and resumes from the {@link EndOffsetResolver} of the
- * partitions. Single-threaded.
+ * beyond that position are not written again. Within a session, the idempotent producer prevents loss, duplicates and
+ * reordering. A new session fences earlier ones with the {@link WriterLease}, and resumes from the end offsets that
+ * {@link EndOffsetResolver} finds. Single-threaded.
  */
 public final class KafkaSink implements EventSink
 {
@@ -228,7 +228,8 @@ public final class KafkaSink implements EventSink
         }
         catch (final SinkHaltedException ex)
         {
-            // No event of the batch caused this, so halt on reopening rather than retry the events singly.
+            // No event of the batch caused this failure, but the runner would retry the events one by one to find a
+            // cause. So report an ordinary failure now, and halt when the sink is reopened.
             halt = ex;
             throw new KafkaException(ex.getMessage(), ex);
         }
@@ -320,7 +321,10 @@ public final class KafkaSink implements EventSink
         return held;
     }
 
-    /** Detects that engine.outputs was truncated while the exchange is idle. Otherwise only the next event would. */
+    /**
+     * Detects a truncation of engine.outputs while the exchange is idle. Without this check, the truncation would go
+     * unnoticed until the next event is written.
+     */
     private void requireNotTruncated()
     {
         if (System.nanoTime() - endSeenNs < END_INTERVAL_NS)

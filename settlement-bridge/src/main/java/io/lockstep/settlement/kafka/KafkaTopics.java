@@ -64,7 +64,8 @@ public final class KafkaTopics
         }
         if (BALANCE_OPERATIONS.equals(topic))
         {
-            // The broker's size limit then applies to the expanded batch. Compressed, 30 KB can exceed a reader's heap.
+            // Stored uncompressed, a batch must fit the broker's size limit after decompression. Otherwise a compressed
+            // batch of 30 KB could expand beyond a consumer's heap.
             settings.put(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed");
         }
         else

@@ -95,7 +95,8 @@ public final class TopicProvisioner
             }
             catch (final ExecutionException ex)
             {
-                // Its subclasses, such as too few brokers or a missing permission, may be transient and are retried.
+                // Halt only for this exact class. Its subclasses, such as the errors for too few brokers or a missing
+                // permission, may be transient and are retried.
                 if (InvalidConfigurationException.class == ex.getCause().getClass())
                 {
                     throw new SinkHaltedException("Kafka rejects the settings of " + topic.getKey() + ": " +
@@ -222,8 +223,8 @@ public final class TopicProvisioner
     }
 
     /**
-     * The operator may set retention in the bridge or in Kafka. The longer one wins, because deletion is irreversible.
-     * The bridge's default never overrides a value in Kafka.
+     * The operator may set retention in the bridge's configuration or on the topic. The longer one wins, because
+     * deletion is irreversible. If the bridge's setting is at its default, the topic's value is always kept.
      */
     private static boolean isKeptLongEnough(final long wantedMs, final long foundMs)
     {

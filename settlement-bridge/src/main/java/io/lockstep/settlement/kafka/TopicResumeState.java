@@ -76,7 +76,8 @@ final class TopicResumeState
         }
         final boolean hadReference = ends.get(REFERENCE) > 0;
         final long complete = hadReference && hadLegs ? completeUntil() : 0;
-        // The first batch's legs may be stored without any of its events, so use the chain id of the legs.
+        // With new topics, the first batch's legs may be stored while engine.outputs is still empty. So use the chain
+        // id that was read from the legs, too.
         start = complete == newest.eventSeq() ? new SinkPosition(chainId, newest.checkpoint()) :
             tails.positionAfter(OUTPUTS, outputsEnd, newest, complete);
         if (start.eventSeq() < newest.eventSeq())
@@ -91,7 +92,8 @@ final class TopicResumeState
         final ConsumerRecord<byte[], byte[]> last = tails.last(balances, end);
         if (null == last)
         {
-            // A partition that once had records has lost them to retention, so they are not written again.
+            // If the end offset is above 0, retention has deleted the partition's records. They count as written, and
+            // are not written again.
             return 0 == end ? NO_LEG : legKey(newest.eventSeq(), LEGS_PER_EVENT - 1);
         }
         final long itsChainId = RecordHeaders.get(last, RecordHeaders.CHAIN_ID);

@@ -33,7 +33,10 @@ public final class TopicTailReader implements AutoCloseable
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration LOG_END_TIMEOUT = Duration.ofSeconds(1);
-    /** Timestamps of several writers are not monotonic, and a broker's time index may assume that they are. */
+    /**
+     * A lookup by timestamp starts this much earlier. Timestamps of several writers are not monotonic, but a broker's
+     * time index may assume that they are.
+     */
     private static final long TIME_INDEX_SLACK_MS = 60_000;
 
     private final KafkaConsumer<byte[], byte[]> consumer;
@@ -58,8 +61,9 @@ public final class TopicTailReader implements AutoCloseable
     }
 
     /**
-     * Returns whether the leader's log ends at the offset. A fetch between the high watermark and the log end offset
-     * returns no records, but one beyond the log end is out of range; that error is the proof.
+     * Returns whether the leader's log ends at the offset, by fetching from the offset after it. A fetch beyond the
+     * high watermark but within the log returns no records. A fetch beyond the log end offset fails as out of range, so
+     * that error proves where the log ends.
      */
     boolean isLogEnd(final TopicPartition partition, final long offset)
     {

@@ -17,9 +17,10 @@ import java.util.concurrent.TimeoutException;
 /**
  * The exclusive right to write to the topics: a lease in its own topic, which the holder renews every second.
  * <p>
- * A claim is valid only at the offset that its writer expected, so the first of two concurrent claims wins. Data
- * records carry the {@link BrokerClock}'s time, and the brokers reject old ones. A session starts writing only once the
- * records of all earlier sessions are acknowledged or expired. Only the brokers' clocks need to agree. Single-threaded.
+ * Each lease record is a claim that names the offset its writer expects it to get. A claim is valid only at that
+ * offset, so the first of two concurrent claims wins. Data records carry the {@link BrokerClock}'s time, and the
+ * brokers reject old ones. A session starts writing only once the records of all earlier sessions are acknowledged or
+ * expired. Only the brokers' clocks need to agree. Single-threaded.
  * <p>
  * Kafka transactions would fence too, but read_uncommitted consumers would see a batch twice whenever a bridge was
  * killed in the middle of it.
@@ -33,14 +34,19 @@ final class WriterLease
     private static final long EXPIRES_AFTER_NS =
         TimeUnit.MILLISECONDS.toNanos(USABLE_MS + BrokerClock.REJECTED_AFTER_MS + BrokerClock.SKEW_MS);
     private static final long RENEWED_EVERY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Enough to include a valid claim: a bridge risks an invalid one only after it has long seen no valid one. */
+    /**
+     * How many of the lease topic's last records are searched for the latest valid claim. Invalid claims are too rare
+     * to fill them: a bridge competes for a held lease only after a long time without a valid claim.
+     */
     private static final int RECORDS_READ = 64;
     private static final long TAKE_TIMEOUT_MS = 10_000;
     private static final long RENEWAL_TIMEOUT_MS = 2_000;
     private static final long RELEASE_TIMEOUT_MS = 1_000;
     private static final String HELD = "held";
     private static final String FREE = "free";
-    /** Expects an impossible offset, so it is never a valid claim. */
+    /**
+     * The value of a probe record. It names the expected offset -1, which no record gets, so it is never a valid claim.
+     */
     private static final byte[] PROBE = "-1 clock probe".getBytes(StandardCharsets.UTF_8);
 
     private final TopicPartition partition;
@@ -186,7 +192,7 @@ final class WriterLease
     }
 
     /**
-     * Renews the lease when that is due. Blocks only if the last renewal is too old to write under.
+     * Renews the lease when that is due. Blocks only if the last acknowledged renewal is older than {@link #USABLE_MS}.
      *
      * @throws Exception when another bridge has the lease, or Kafka does not respond.
      */

@@ -77,7 +77,10 @@ final class LiabilityFiles
         Files.write(directory.resolve(PUBLIC), JSON.writeValueAsBytes(published));
     }
 
-    /** Moves an earlier proof to a subdirectory. It may be published, and customers' proofs for it need its secret. */
+    /**
+     * Moves an earlier proof to a subdirectory instead of overwriting it. That proof may have been published, and its
+     * secret is needed to issue inclusion proofs to customers.
+     */
     private static void setAside(final Path directory) throws IOException
     {
         final Path published = directory.resolve(PUBLIC);
@@ -95,7 +98,10 @@ final class LiabilityFiles
         }
     }
 
-    /** Reads the statement and checks its root, which files of earlier releases lack. */
+    /**
+     * Reads the statement, and checks it against the root hash in the file. Files of earlier releases have no root
+     * hash.
+     */
     private static Liabilities readPublic(final Path file) throws IOException
     {
         final String problem = "is not a valid " + PUBLIC;

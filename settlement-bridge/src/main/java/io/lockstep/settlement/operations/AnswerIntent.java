@@ -29,7 +29,7 @@ record AnswerIntent(long oldestMs, long newestMs, long nextOffset, int count)
         return "answering " + oldestMs + ' ' + newestMs + ' ' + nextOffset + ' ' + count;
     }
 
-    /** Returns whether every declared answer is in the topic, so that none can still be in flight. */
+    /** Returns whether every declared answer is in the results topic, so that none can still be in flight. */
     boolean isFulfilledBy(final NavigableSet<Long> answeredOffsets)
     {
         return answeredOffsets.headSet(nextOffset).size() >= count;

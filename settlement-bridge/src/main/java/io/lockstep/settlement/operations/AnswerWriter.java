@@ -36,12 +36,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Writes each answer to balance.operations.results exactly once, and commits the consumer offset after its request.
+ * Writes each answer to balance.operations.results exactly once, and then commits the consumer offset past the answered
+ * request.
  * <p>
  * A Kafka transaction would show aborted answers to consumers with the default isolation level. Instead, an {@link
- * AnswerIntent} is committed before the answers are sent. The group generation fences a former owner's commits, and the
- * topic's timestamp limit fences its late answers. A new owner that finds an intent reads the answers that arrived, and
- * skips their requests. Single-threaded.
+ * AnswerIntent} is committed before the answers are sent. When a partition changes owner, the consumer group's
+ * generation fences the former owner's commits, and the topic's timestamp limit fences the former owner's late answers.
+ * A new owner that finds an intent reads the answers that arrived, and skips their requests. Single-threaded.
  */
 final class AnswerWriter implements AutoCloseable
 {
@@ -99,7 +100,8 @@ final class AnswerWriter implements AutoCloseable
         this.failPoints = failPoints;
         producer = new KafkaProducer<>(KafkaClients.settings(configuration,
             ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true,
-            // A broker accepts any sequence number from an unknown producer, so a second request could overtake.
+            // A broker accepts any sequence number from a producer that it does not know yet. With two requests in
+            // flight, the second could overtake the first.
             ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1,
             ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES,
             ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_TIMEOUT_MS,
@@ -192,7 +194,8 @@ final class AnswerWriter implements AutoCloseable
             before.put(partition, new OffsetAndMetadata(
                 its.get(0).offset(), new AnswerIntent(oldestMs, newestMs, next.offset(), its.size()).metadata()));
             after.put(partition, next);
-            // The earlier session's batch may have been longer than this one.
+            // The earlier session may have answered records beyond this batch. If so, keep an intent in the committed
+            // offset, so that those records are not answered again.
             if (null != earlier && null != earlier.answered.ceiling(next.offset()))
             {
                 unfinished.put(partition, earlier);

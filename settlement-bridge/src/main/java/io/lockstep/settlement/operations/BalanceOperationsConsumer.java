@@ -61,7 +61,10 @@ public final class BalanceOperationsConsumer implements AutoCloseable
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final AnswerWriter answers;
     private final OperationParser reader = new OperationParser();
-    /** Assigned partitions that have neither had a record answered nor been seen without lag. */
+    /**
+     * Assigned partitions that are not yet known to work: none of their records has been answered, and their lag has
+     * not been seen at 0.
+     */
     private final Set<TopicPartition> unproven = new HashSet<>();
     private boolean hasJoined;
     private boolean isWorking;

@@ -120,7 +120,8 @@ final class CashierClient implements ExchangeListener, AutoCloseable
     private long send(final PendingOperation pending)
     {
         final BalanceOperation it = pending.operation;
-        // The client replaces a time of 0 with its own clock, which would differ on every resend.
+        // The client would replace a request time of 0 with the current time, which differs on every resend. So such a
+        // request gets an idempotency key, like one without a timestamp.
         return it.hasTimestamp() && ExchangeCommands.NOW != it.requestTimeNs() ? move(client, it) :
             client.idempotent(keyOf(it), (commands) -> move(commands, it));
     }
@@ -133,7 +134,8 @@ final class CashierClient implements ExchangeListener, AutoCloseable
     }
 
     /**
-     * Kafka timestamps each duplicate of a record differently, so a request without a timestamp is keyed by its fields.
+     * Returns the idempotency key of a request without a timestamp of its own. The key derives from the request's
+     * fields only, because each duplicate of the record has a different Kafka timestamp.
      */
     private static RequestKey keyOf(final BalanceOperation it)
     {

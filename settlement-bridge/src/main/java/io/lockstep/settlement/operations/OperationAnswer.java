@@ -5,12 +5,13 @@ import io.lockstep.sbe.common.RejectCode;
 /**
  * The result of one operation.
  *
- * @param code NONE if the exchange applied it.
+ * @param code NONE if the exchange applied the operation.
  * @param message the reason for a rejection, with field, limit and value; empty if applied.
  * @param isDuplicate whether the exchange had already processed this request.
- * @param available balance afterwards, in minor units; only if applied.
- * @param held held balance afterwards, likewise.
- * @param eventSeq its event, or the last event before a rejection; 0 if it never reached the exchange.
+ * @param available the available balance afterwards, in minor units; set only if applied.
+ * @param held the held balance afterwards, in minor units; set only if applied.
+ * @param eventSeq the operation's event, or the last event before a rejection; 0 if the operation never reached the
+ *     exchange.
  */
 record OperationAnswer(
     RejectCode code, String message, boolean isDuplicate, long available, long held, long eventSeq)

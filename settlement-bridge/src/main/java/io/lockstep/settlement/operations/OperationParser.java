@@ -111,7 +111,10 @@ final class OperationParser
         }
     }
 
-    /** A factory caches the field names that it parses, so hostile records could fill the heap through a shared one. */
+    /**
+     * Creates a new factory for each record. A factory caches the field names that it parses, so hostile records could
+     * fill the heap through a shared factory.
+     */
     private static JsonParser newParser(final byte[] value) throws IOException
     {
         return JsonFactory.builder()

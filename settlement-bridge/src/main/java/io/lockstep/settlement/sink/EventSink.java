@@ -75,7 +75,8 @@ public interface EventSink extends AutoCloseable
 
     /**
      * Returns the minimum time between the starts of two batches, for stores that are cheaper with fewer, larger
-     * batches. It does not apply after a full batch, and has already elapsed after an idle period.
+     * batches. There is no wait after a full batch. Nor does the first event after an idle period wait, because the
+     * interval has already elapsed.
      */
     default long batchIntervalNs()
     {

@@ -52,7 +52,9 @@ public final class SinkRunner extends StoppableLoop
     private static final Logger LOG = LoggerFactory.getLogger(SinkRunner.class);
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Lower backoff limit until the first successful open, because the store is probably still starting. */
+    /**
+     * The maximum backoff before the first successful open. It is short, because the store is probably still starting.
+     */
     private static final long MAX_FIRST_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long STANDBY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -89,7 +91,8 @@ public final class SinkRunner extends StoppableLoop
     private SettlementEvent heldBack;
     private boolean isChainProven;
     /**
-     * After a rejection with several batches in flight, batches up to this eventSeq are flushed singly to isolate it.
+     * Up to this eventSeq, each batch is flushed before the next is sent. It is set when the store rejects one of
+     * several batches in flight, to find out which one.
      */
     private long flushUntil;
     /** After a batch is rejected, events up to this eventSeq are written singly to isolate the cause. */
@@ -166,7 +169,7 @@ public final class SinkRunner extends StoppableLoop
             {
                 if (0 != resetUntil)
                 {
-                    // The reset would fail again on every resume.
+                    // Drop the reset command. Otherwise it would fail again on every resume.
                     commands.done(SinkCommands.Command.RESET);
                 }
                 halt("the nodes' recording does not continue from the store's position: " + ex.getMessage());
@@ -420,7 +423,11 @@ public final class SinkRunner extends StoppableLoop
         }
     }
 
-    /** A rejection may belong to any batch in flight. If there are earlier ones, this retries them one at a time. */
+    /**
+     * Handles a rejection while several batches are in flight, when any of them may be the cause. It throws an ordinary
+     * failure, so that the sink is reopened and retries them one at a time. Does nothing if no earlier batch is in
+     * flight.
+     */
     private void requireNothingInFlight(final long lastEventSeq, final RuntimeException rejection)
     {
         if (!isFlushing() && status.position().eventSeq() < position.eventSeq())

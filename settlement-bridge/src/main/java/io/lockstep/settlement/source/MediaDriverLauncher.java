@@ -94,8 +94,8 @@ public final class MediaDriverLauncher
     }
 
     /**
-     * Waits for a new heartbeat. A driver that was just killed still has a recent one, and a bridge that attached to it
-     * would never receive an event.
+     * Returns whether a live driver uses the directory, by waiting for a new heartbeat. A driver that was just killed
+     * still has a recent heartbeat, and a bridge that attached to that driver would never receive an event.
      */
     private static boolean isRunning(final String aeronDir)
     {
@@ -121,7 +121,8 @@ public final class MediaDriverLauncher
         {
             final ManyToOneRingBuffer toDriver = new ManyToOneRingBuffer(
                 CncFileDescriptor.createToDriverBuffer(cnc, CncFileDescriptor.createMetaDataBuffer(cnc)));
-            // The pid of a driver in another container means nothing here, so a dead pid also needs missed heartbeats.
+            // The pid of a driver in another container means nothing here. So a driver whose pid is not alive counts as
+            // dead only after it has also missed heartbeats.
             final boolean isAlive = ProcessHandle.of(CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc)))
                 .map(ProcessHandle::isAlive).orElse(false);
             final long heartbeatMs = toDriver.consumerHeartbeatTime();

@@ -117,7 +117,7 @@ public final class Check
         return wrongFields;
     }
 
-    /** Merges another result of the same check. Its note replaces this one's. */
+    /** Merges another result of the same check into this one. The other result's note replaces the current note. */
     void add(final Check other)
     {
         itemCount += other.itemCount;

@@ -81,7 +81,10 @@ final class ControlTablesCheck
         }
     }
 
-    /** Only the row main must be up to date: synced lags by design, and the rows of former shards stay behind. */
+    /**
+     * Only the row with id "main" must be up to date. The row "synced" lags by design, and the rows of former shards
+     * are no longer updated.
+     */
     private void progress(final ControlRow row)
     {
         final long eventSeq = row.eventSeq(CqlSink.MAIN.equals(row.id) ? stream.size() : 0);

@@ -9,7 +9,10 @@ final class EventRangeSizer
     /** Heap reserved for balances, open orders and the stores' clients. */
     private static final long FIXED = 64L << MIB_SHIFT;
     private static final long LEAST_RANGE = 10L << MIB_SHIFT;
-    /** A stream of only trades needs 3.6 heap bytes per event byte; the rest is for the comparison and the GC. */
+    /**
+     * Heap bytes to allow per byte of events. The expected rows of a stream of only trades need 3.6; the rest is for
+     * the comparison and the GC.
+     */
     private static final int HEAP_PER_BYTE = 6;
 
     private EventRangeSizer()

@@ -38,7 +38,10 @@ final class ExpectedOrders
         this.books = books;
     }
 
-    /** Returns whether a row of orders or trailing_stops is of an open order. Closed orders must be evicted first. */
+    /**
+     * Returns whether a row of orders or trailing_stops belongs to an open order. Call this only after {@link
+     * OrderModel#beginRange()} has evicted the closed orders.
+     */
     boolean isOpen(final ExpectedRow order)
     {
         return books.containsKey(order.number("order_id"));

@@ -16,7 +16,10 @@ final class ExpectedRow implements Fields
     private static final int STAMPS = 4;
 
     private final Table table;
-    /** The column values, followed by the first and last eventSeq and time, indexed from the end. */
+    /**
+     * The column values, followed by four metadata cells: the row's first and last eventSeq, and its first and last
+     * time. The constants above are their positions, counted from the end.
+     */
     private final Object[] cells;
 
     ExpectedRow(final Table table, final Object[] key)

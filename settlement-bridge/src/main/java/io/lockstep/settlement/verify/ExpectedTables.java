@@ -106,7 +106,8 @@ final class ExpectedTables
     }
 
     /**
-     * Returns the bucket of an account sequence number. filled_buckets lists all but the first, for user_trades too.
+     * Returns the bucket of an account sequence number. Every bucket but the first is expected in filled_buckets under
+     * order_history; that entry also serves user_trades.
      */
     long reportBucket(final long accountId, final long accountSeq)
     {

@@ -29,7 +29,10 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int TIMEOUT_MS = 15_000;
     private static final int FETCH_WAIT_MS = 20;
-    /** Three attempts outlast the 60 s after which a broker aborts the open transaction of a dead bridge. */
+    /**
+     * The timeout of one attempt to read. Three attempts take 90 s, longer than the 60 s after which a broker aborts
+     * the open transaction of a dead bridge.
+     */
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final ReadRetrier retrier;
@@ -87,7 +90,10 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
             .map((partition) -> new TopicPartition(topic, partition.partition())).toList();
     }
 
-    /** Returns the high watermarks, so a scan waits for open transactions below them. */
+    /**
+     * Returns the high watermarks. A read_committed scan up to these offsets waits until the open transactions below
+     * them have ended.
+     */
     private Map<TopicPartition, Long> endOffsets(final String topic)
     {
         return retrier.call("find the end of " + topic, () -> consumer.endOffsets(partitions(topic), timeout));

@@ -168,7 +168,7 @@ final class NodesCheck
         }
     }
 
-    /** Polls until {@code progress} reaches the mark, or no event arrives within the timeout. */
+    /** Polls until {@code progress} reaches {@code mark}, or no event arrives within the timeout. */
     private void pollUntil(final EventSource.Tail tail, final LongSupplier progress, final long mark)
     {
         long heardNs = System.nanoTime();

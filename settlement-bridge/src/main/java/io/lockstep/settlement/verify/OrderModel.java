@@ -265,7 +265,10 @@ final class OrderModel
         report(event, state, order.accountSeq());
     }
 
-    /** Checks the hold that a limit order releases, or spends and releases, for a part of its quantity. */
+    /**
+     * Checks the amount by which a limit order's hold shrinks when a part of its quantity is reduced or filled. For a
+     * fill, that is the amount spent plus any refund.
+     */
     private void checkRelease(final long orderId, final OrderState state, final long quantity, final long amount)
     {
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);

@@ -39,7 +39,7 @@ final class RowPresencePolicy
     {
     }
 
-    /** Creates the scope of a store without retention. */
+    /** Creates the policy for a store without retention. */
     RowPresencePolicy()
     {
         clockMs = System::currentTimeMillis;
@@ -113,7 +113,10 @@ final class RowPresencePolicy
         return isCovered(row) && isComparable(row) && !mayHaveExpired(row.table(), row.lastMs());
     }
 
-    /** The bridge derives some rows from stored ones. Such a row is undefined if its input may have been absent. */
+    /**
+     * Returns whether the row's content can be predicted. The bridge builds some rows on top of stored ones, so their
+     * content is undefined if the stored row may have been absent.
+     */
     boolean isComparable(final ExpectedRow row)
     {
         if (SUMS.contains(row.table()) || Table.DEPOSITS_AND_WITHDRAWALS == row.table())

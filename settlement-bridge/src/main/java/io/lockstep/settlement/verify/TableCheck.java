@@ -97,7 +97,10 @@ final class TableCheck
         }
     }
 
-    /** The history row of a triggered trailing stop without a stop price stores SBE's null value, as released. */
+    /**
+     * A triggered trailing stop without a stop price has SBE's null value in order_history.stop_price, instead of null.
+     * Released versions write it that way, so it is accepted.
+     */
     private boolean isReleasedNull(final String column, final Object value)
     {
         return Table.ORDER_HISTORY == table && "stop_price".equals(column) && value.equals(Fields.MISSING);
@@ -115,7 +118,10 @@ final class TableCheck
         }
     }
 
-    /** A row's latest cells, with its eventSeq, expire first if the retention was shortened between its writes. */
+    /**
+     * Returns whether an unexpected row may belong to an earlier range. A mutable row may have lost its eventSeq: if
+     * the retention was shortened between its writes, its latest cells expire before the older ones.
+     */
     private boolean isOfEarlierRange(final long rowSeq)
     {
         return Fields.MISSING == rowSeq ? scope.expires(table) && MUTABLE.contains(table) :
