@@ -323,7 +323,7 @@ public final class GatewayConfiguration
     }
 
     /**
-     * The file that persists the read model. It defaults to the API key file's directory, which must be writable
+     * The file that persists the read model. By default it is in the API key file's directory, which must be writable
      * anyway.
      */
     Path modelFile()

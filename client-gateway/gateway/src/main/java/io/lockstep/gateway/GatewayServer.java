@@ -163,8 +163,9 @@ public final class GatewayServer implements AutoCloseable
     }
 
     /**
-     * Stops accepting connections first, because disconnected clients reconnect at once and would wait here in vain.
-     * Then stops the cluster agent, which completes all pending requests, and last the server that sends the responses.
+     * Stops accepting connections first, because disconnected clients reconnect at once and would wait in vain on a
+     * stopping gateway. Then stops the cluster agent, which completes all pending requests. The HTTP server stops last,
+     * because it must send their responses.
      */
     @Override
     public void close()

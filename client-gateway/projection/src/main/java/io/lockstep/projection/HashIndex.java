@@ -60,7 +60,10 @@ public final class HashIndex<T>
             return larger;
         }
 
-        /** Backward-shift deletion: an entry moves into the gap unless its home slot lies behind the gap. */
+        /**
+         * Backward-shift deletion: each following entry moves into the gap, unless that would put it before its home
+         * slot.
+         */
         private void removeAt(final int slot)
         {
             int gap = slot;
@@ -103,7 +106,10 @@ public final class HashIndex<T>
         return find(key, (element) -> key == keyOf.applyAsLong(element));
     }
 
-    /** The element with a key that a filter accepts, or null. The filter may also see elements with other keys. */
+    /**
+     * The element that has this key and that the filter accepts, or null. The filter may also be called for elements
+     * with other keys.
+     */
     @SuppressWarnings("unchecked")
     public T find(final long key, final Predicate<T> filter)
     {

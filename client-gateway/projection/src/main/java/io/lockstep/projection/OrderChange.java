@@ -12,8 +12,8 @@ public enum OrderChange
     /** Self-trade prevention reduced the order's quantity. */
     DECREMENTED,
     /**
-     * An order by quote quantity became FILLED after its last fill: the rest of its budget buys no lot at the next
-     * price.
+     * An order by quote quantity became FILLED after its last fill, because its remaining quote amount is too small for
+     * one lot at the next price.
      */
     COMPLETED,
     /** The order was cancelled or has expired. */

@@ -70,7 +70,10 @@ public final class ReferenceData
         return with(instrument(event.instrumentId()).with(event.instrumentStatus()));
     }
 
-    /** Only fee group 0 changes an instrument: it stands for the instrument's own rates. */
+    /**
+     * Applies a fee change. Only a change of fee group 0 affects an instrument, because that group stands for the
+     * instrument's own rates.
+     */
     public ReferenceData with(final FeesChangedDecoder event)
     {
         return 0 != event.feeGroupId() ? this :
@@ -86,7 +89,7 @@ public final class ReferenceData
 
     /**
      * Adds an instrument, or replaces the one with the same id. A symbol stays with the first instrument that had it,
-     * so that clients never find another market behind it.
+     * so that the symbol never starts to refer to another market.
      */
     public ReferenceData with(final Instrument instrument)
     {

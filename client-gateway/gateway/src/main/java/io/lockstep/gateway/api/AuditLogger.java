@@ -12,8 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * Logs every admin or cashier request that may change state, with its API key and parameters. The exchange also records
- * those that reach it. Stateless.
+ * Logs every admin or cashier request that may change state, with its API key and parameters. The exchange keeps its
+ * own audit record of the requests that reach the cluster. Stateless.
  */
 final class AuditLogger
 {

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Sends commands and reads the model on behalf of one API request: in its lane, with its idempotency key, and within
- * its recvWindow and rate limits. Thread-safe and non-blocking.
+ * Sends commands and reads the model on behalf of one API request. It applies the request's admission control lane,
+ * idempotency key, recvWindow and rate limits. Thread-safe and non-blocking.
  * <p>
  * Stages on the returned futures run on the cluster agent's thread, or on the caller's if the request is not admitted.
  * They must not block. A handler returns its last stage, so that any exception becomes the error response.
@@ -58,7 +58,10 @@ public final class ClusterFacade
             completedFuture(outcome);
     }
 
-    /** Whether the cluster rejected the command or applied it. An outcome without a verdict throws its error. */
+    /**
+     * Returns true if the cluster rejected the command, and false if it applied it. Any other outcome throws its API
+     * error.
+     */
     public static boolean isRejected(final Outcome outcome)
     {
         return switch (outcome.kind())
@@ -96,8 +99,8 @@ public final class ClusterFacade
     }
 
     /**
-     * As {@link #read}, with a fallback. Use it after a command has been applied, because a busy error would then tell
-     * the client that nothing was sent.
+     * As {@link #read}, with a fallback instead of the busy error. Use it after a command has been applied, because a
+     * busy error would wrongly tell the client that nothing was sent.
      */
     public <T> CompletableFuture<T> readOrElse(
         final HttpCall call, final Function<ReadModel, T> query, final Supplier<T> fallback)

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Holds back a request's hand-offs to the cluster agent until its handler has returned. All stages are attached by
- * then, so they run on the agent's thread and never race with its reply. Later hand-offs, which those stages make, run
- * at once. The agent's queue publishes the release to that thread.
+ * Delays passing a request's commands and reads to the cluster agent until the request's handler has returned. By then
+ * the handler has attached all stages to their futures, so the stages run on the agent's thread and never race with the
+ * reply. Hand-offs that those stages make later run at once. The agent's concurrent queue makes the released state
+ * visible to the agent's thread.
  */
 final class DeferredHandOff implements Executor
 {
-    /** Null once released. */
+    /** The delayed hand-offs; null after {@link #release}. */
     private List<Runnable> deferred = new ArrayList<>(1);
 
     @Override

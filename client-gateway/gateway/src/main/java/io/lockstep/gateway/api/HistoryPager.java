@@ -37,8 +37,9 @@ import java.util.stream.Stream;
  * Pages through orders, order lists, trades and transfers. Entries that the read model has evicted come from the CQL
  * store; without a store, a page that needs them fails.
  * <p>
- * Call its methods inside a read. The {@code reader} gets copies of the entries and must reply. It may run on the
- * render thread or on a store thread, so it must not touch the model. Its exceptions become the error response.
+ * Call its methods inside a query of the read model. The {@code reader} argument gets copies of the entries and must
+ * send the response. The reader may run on the render thread or on a store thread, so it must not touch the model. The
+ * reader's exceptions become the error response.
  */
 public final class HistoryPager
 {
@@ -70,7 +71,7 @@ public final class HistoryPager
     private final HistoryStore older;
     private final Executor executor;
 
-    /** Identifies one side of a trade, because an account may be on both. */
+    /** Identifies one side of a trade, because an account may be both its buyer and its seller. */
     private record Side(long tradeId, boolean isBuyer)
     {
     }
@@ -197,7 +198,8 @@ public final class HistoryPager
     /**
      * Runs a store query on a thread that may block.
      *
-     * @param errorFor builds the error for an absent or unreachable store, given a text that says which.
+     * @param errorFor builds the error if the store is absent or unreachable. Its argument is a text that names the
+     *     case.
      */
     private void ask(final HttpCall call, final Function<String, ApiException> errorFor, final Runnable question)
     {
@@ -287,8 +289,9 @@ public final class HistoryPager
     }
 
     /**
-     * Completes an order that the model has evicted and the cluster still reports. Reports lack some terms, so the
-     * store's copy is preferred. The report is used if the store is absent, down or behind.
+     * Adds the missing terms to an order that the model has evicted but the cluster still reports. The cluster's
+     * execution reports lack some terms, such as the stop price, so the store's copy is preferred. The report is used
+     * if the store is absent, down or behind.
      */
     public void withStoredTerms(
         final HttpCall call, final long chainId, final OrderState reported, final Consumer<OrderState> reader)
@@ -354,7 +357,9 @@ public final class HistoryPager
             });
     }
 
-    /** The error for a list that matches neither the id, nor both ids if both were sent. */
+    /**
+     * The error for an unknown order list. If the client sent both ids, a list that matches only one is unknown too.
+     */
     public static ApiException unknownList(final OrderName name, final String more)
     {
         return ApiErrors.badRequest(
@@ -370,7 +375,8 @@ public final class HistoryPager
     }
 
     /**
-     * Both inputs are complete up to the limit, so the merged page is too. For an entry in both, the model's copy wins.
+     * Merges the entries from the store and from the model. Each input has all its matching entries up to the query's
+     * limit, so the merged page has no gap. For an entry in both, the model's copy wins.
      */
     private static <T> List<T> merge(
         final List<T> older, final List<T> kept, final HistoryQuery query, final Kind<T> kind)
@@ -385,8 +391,8 @@ public final class HistoryPager
     }
 
     /**
-     * The error for a page with evicted entries. Omitting them silently would be wrong, so it names the available
-     * range.
+     * The error for a page that needs evicted entries. Omitting them silently would be wrong, so the error names the
+     * range that is available.
      */
     private static ApiException evictedError(
         final HttpCall call,

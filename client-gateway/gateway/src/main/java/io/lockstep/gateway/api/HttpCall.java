@@ -267,8 +267,8 @@ public final class HttpCall
     }
 
     /**
-     * Reserves space in the render queue until the response is sent, or throws if it is full. Only the first call
-     * counts.
+     * Reserves space in the render queue until the response is sent, or throws if the queue is full. Later calls do not
+     * change a reservation.
      */
     public void reserve(final int rows)
     {
@@ -302,7 +302,10 @@ public final class HttpCall
         });
     }
 
-    /** Sets the bytes that are equal in all copies of this request. */
+    /**
+     * Sets the signed bytes. They are equal in every copy (exact resend) of this request, and go into its idempotency
+     * keys.
+     */
     void signedBytes(final Supplier<byte[]> bytes)
     {
         signedBytes = bytes;
@@ -325,7 +328,10 @@ public final class HttpCall
             origin.getBytes(StandardCharsets.UTF_8), signedBytes.get());
     }
 
-    /** A signature need not cover the path, so the same bytes at an alias of a legacy route are a copy too. */
+    /**
+     * Maps the aliases of a legacy route to one path. A signature need not cover the path, so the same signed bytes
+     * sent to an alias must get the same idempotency key.
+     */
     private String canonicalPath()
     {
         return "/api/orders".equals(path) ? "/api/v1/order/create" : path.replace("/api/v1/user/", "/api/v1/");

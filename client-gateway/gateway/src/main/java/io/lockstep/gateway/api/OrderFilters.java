@@ -18,8 +18,8 @@ import java.util.List;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
- * Finds the instrument filters that an order breaks, each with its limit and the order's value. The exchange makes the
- * real decision; this serves test orders and the details of rejects.
+ * Finds the instrument filters that an order breaks, each with its limit and the order's value. Only the exchange
+ * accepts or rejects a real order. This class checks test orders and explains the exchange's rejects.
  */
 public final class OrderFilters
 {

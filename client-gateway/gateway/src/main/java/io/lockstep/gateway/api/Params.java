@@ -24,7 +24,7 @@ public final class Params
 
     private static final int MAX_COUNT = 64;
     private static final long MAX_ID = (1L << 53) - 1;
-    /** The last microsecond whose nanoseconds fit in a long. */
+    /** The latest time in microseconds that can be converted to nanoseconds without overflow. */
     private static final long MAX_TIME = Long.MAX_VALUE / 1_000 - 1;
     private static final Pattern NAME = Pattern.compile("^[A-Za-z0-9_-]{1,64}$");
     private static final Pattern DIGITS = Pattern.compile("^[0-9]{1,20}$");
@@ -197,7 +197,7 @@ public final class Params
 
     /**
      * Reads the inclusive end of a time range, in milliseconds or microseconds. Returns the last nanosecond of that
-     * unit, or {@code Long.MAX_VALUE} if the parameter is absent.
+     * millisecond or microsecond, or {@code Long.MAX_VALUE} if the parameter is absent.
      */
     public long optionalEndTimeNs(final String name)
     {

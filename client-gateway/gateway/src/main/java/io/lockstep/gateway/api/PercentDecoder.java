@@ -54,7 +54,7 @@ final class PercentDecoder
         }
     }
 
-    /** Non-ASCII bytes need UTF-8 decoding whether they are escaped or not. */
+    /** Whether the text needs no decoding. Non-ASCII bytes need UTF-8 decoding even if they are not percent-encoded. */
     private static boolean isPlain(final String raw)
     {
         for (int i = 0; i < raw.length(); i++)

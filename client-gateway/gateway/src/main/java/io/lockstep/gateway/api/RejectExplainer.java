@@ -139,7 +139,8 @@ final class RejectExplainer
     }
 
     /**
-     * The reply carries the limit in {@code affectedOrders}, and its cluster time gives the start of the next window.
+     * The cluster's reply carries the rate limit in {@code affectedOrders}. The reply's cluster time determines how
+     * long the client must wait for the next rate limit window.
      */
     private static ApiException tooManyOrders(final Outcome outcome)
     {

@@ -31,7 +31,7 @@ final class RenderQueue
     private final Executor executor;
     private long rows;
 
-    /** Its thread ends when it is idle, so there is nothing to close. */
+    /** The render thread ends when it is idle, so the queue need not be closed. */
     RenderQueue()
     {
         this(new ThreadPoolExecutor(
@@ -44,7 +44,8 @@ final class RenderQueue
     }
 
     /**
-     * Rejects a query beyond the bounds. A command's response is always accepted, because the command has been applied.
+     * Reserves rows for a response. A query is rejected while too many rows are reserved, in total or by its client. A
+     * command's response is always accepted, because the command has been applied.
      */
     synchronized void reserve(final Requester requester, final int rowCount)
     {

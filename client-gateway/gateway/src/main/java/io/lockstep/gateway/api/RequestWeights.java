@@ -74,7 +74,10 @@ public final class RequestWeights
         return limit.compareTo("500") > 0 ? 50 : 25;
     }
 
-    /** Binance accepts 100 symbols at most, for a weight of 200. Longer lists cost the same 2 per symbol. */
+    /**
+     * The weight of a ticker over a time window: 4 per symbol, capped at 200, as at Binance. Binance accepts 100
+     * symbols at most, which makes 2 per symbol. A longer list therefore costs 2 per symbol.
+     */
     private static int ofWindows(final int symbols)
     {
         return Math.max(Math.min(4 * symbols, MAX_OF_SYMBOLS), 2 * symbols);

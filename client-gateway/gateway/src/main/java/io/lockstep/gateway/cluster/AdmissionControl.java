@@ -40,7 +40,7 @@ final class AdmissionControl
         return switch (lane)
         {
             case QUERY -> maxInFlight;
-            // The reserve is for the reads that complete an order's response.
+            // The extra capacity is reserved for the model reads that complete an order's response.
             case TRADE -> maxInFlight + MIN_RESERVE;
             case CANCEL, ADMIN -> Math.max(maxInFlight, MIN_RESERVE);
             case HALT -> MIN_RESERVE;

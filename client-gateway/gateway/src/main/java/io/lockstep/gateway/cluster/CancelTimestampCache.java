@@ -4,8 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers the client timestamps of recent cancels. An order that reuses a cancelled order's id is new if it was
- * signed after the cancel, and a late retry if it was signed before. Only the client's own clock can decide that.
+ * Remembers the client timestamps of recent cancels. An order that reuses a cancelled order's client order id is new if
+ * it was signed after the cancel, and a late retry if it was signed before. Both times must come from the client's
+ * clock, because the cluster's clock may differ from it.
  */
 final class CancelTimestampCache
 {

@@ -47,7 +47,10 @@ public final class ClusterAgent implements Agent, ClusterPort
     private final OutcomeAssembler answers = new OutcomeAssembler(feed.model(), this::finish);
     private final ManyToOneConcurrentArrayQueue<PendingRequest> queue;
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
-    /** The ordering keys that met back pressure in this pass over {@link #unsent}. */
+    /**
+     * The ordering keys (see {@link #orderingKeyOf}) whose commands met back pressure in this pass over {@link
+     * #unsent}.
+     */
     private final LongHashSet blockedKeys = new LongHashSet();
     private final Histogram commandDurations = new Histogram();
     private final AdaptiveConcurrencyLimit concurrencyLimit;
@@ -145,7 +148,8 @@ public final class ClusterAgent implements Agent, ClusterPort
     /** How long the thread may sleep after a duty cycle without work. Requests and messages end the sleep. */
     long idleTimeoutNs()
     {
-        // The cycle may have blocked on a lock, which consumes the permit of a request's unpark.
+        // A new request unparks this thread. If the duty cycle blocked on a lock, that may have consumed the unpark's
+        // permit, so check the queue before sleeping.
         if (!queue.isEmpty())
         {
             return 0;
@@ -363,8 +367,8 @@ public final class ClusterAgent implements Agent, ClusterPort
     }
 
     /**
-     * Retries commands after back pressure. An account with too many in flight delays only its own, which stay in
-     * order.
+     * Retries commands after back pressure. An account with too many commands in flight delays only its own commands,
+     * and these stay in order.
      */
     private int sendUnsent(final long nowNs)
     {
@@ -393,8 +397,9 @@ public final class ClusterAgent implements Agent, ClusterPort
     }
 
     /**
-     * Commands with the same key are sent in order. The kill switch and the dead man's switch do not count towards the
-     * account's order window, so they have a key of their own.
+     * Commands with the same key are sent in order. The SBE client limits each account's order commands in flight. The
+     * kill switch and the dead man's switch are exempt from that limit, so they get separate keys and do not wait
+     * behind the account's orders.
      */
     private static long orderingKeyOf(final PendingRequest request)
     {

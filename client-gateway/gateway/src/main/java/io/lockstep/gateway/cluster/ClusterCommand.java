@@ -57,8 +57,9 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * Distinguishes the commands that one HTTP request may send. It is part of their idempotency keys, so it must be
-     * equal in every copy of the request. Null for a query, which needs no key.
+     * A label that distinguishes this command from the others that the same HTTP request may send. It is part of the
+     * command's idempotency key, so it must be equal in every copy of the request. Null for a query, which needs no
+     * key.
      */
     default String step()
     {
@@ -79,7 +80,7 @@ public sealed interface ClusterCommand
 
     /**
      * Whether the outcome is held back until the read model shows the command's effect, because the response or the
-     * next request needs it. True for reference data, fees, accounts and mass cancels.
+     * next request reads that effect from the model. True for reference data, fees, accounts and mass cancels.
      */
     default boolean awaitsModel()
     {
@@ -302,8 +303,8 @@ public sealed interface ClusterCommand
     }
 
     /**
-     * Records a reject that the gateway has decided. It becomes the request's verdict, unless the request has one
-     * already.
+     * Records in the cluster a reject that the gateway has decided. Later copies of the request get this reject too,
+     * unless the cluster already has a result for the request.
      *
      * @param key the idempotency key of the command that is not sent.
      * @param code the reject code for later copies of the request.

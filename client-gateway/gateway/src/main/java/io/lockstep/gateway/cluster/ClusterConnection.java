@@ -65,7 +65,8 @@ public final class ClusterConnection implements AutoCloseable
                 .errorHandler(errorHandler)
                 .replyTimeoutNs(TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()))
                 .connectTimeoutNs(0)
-                // Room for every lane and the probe, so that a full table never delays a cancel.
+                // Room for the commands of every lane and for the eventSeq probe, so that the client's table of pending
+                // commands is not full when a cancel arrives.
                 .maxInFlight(Math.min(
                     AdmissionControl.totalCapacity(settings.maxInFlight()) + 1, MAX_CLIENT_IN_FLIGHT)));
             final ExchangeClient session = client;

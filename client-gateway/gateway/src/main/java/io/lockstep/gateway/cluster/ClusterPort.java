@@ -31,7 +31,8 @@ public interface ClusterPort
         Requester requester, ClusterCommand command, RequestKey key, long expiresAtUs, Executor handOff);
 
     /**
-     * The client's timestamp on the request that cancelled an order. Call it only inside a read.
+     * The client's timestamp on the request that cancelled an order. Call it only inside a query passed to {@link
+     * #read}.
      *
      * @param clusterTimeNs when the order was cancelled.
      * @return nanoseconds since the epoch; {@code clusterTimeNs} if this gateway does not know the request.
@@ -54,7 +55,7 @@ public interface ClusterPort
 
     /**
      * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid
-     * without a {@link #read}, provided that its subject has not changed.
+     * without a {@link #read}, provided that the data it shows has not changed.
      */
     default boolean isUpToDate()
     {

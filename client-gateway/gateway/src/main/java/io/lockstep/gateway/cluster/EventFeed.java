@@ -6,7 +6,10 @@ interface EventFeed extends AutoCloseable
     /** Delivers events. An exception ends the feed permanently. */
     int poll(int eventLimit);
 
-    /** Discards the model's start point, which belongs to another history, and looks for another one. */
+    /**
+     * Discards the model's start point, because it does not match the cluster's event stream, and looks for another
+     * one.
+     */
     default void rejectStart(final String reason)
     {
     }

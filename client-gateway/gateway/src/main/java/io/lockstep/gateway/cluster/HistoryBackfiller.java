@@ -17,7 +17,10 @@ final class HistoryBackfiller implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(HistoryBackfiller.class);
     private static final int EVENT_LIMIT = 256;
-    /** The agent's thread can read this many events in a few milliseconds. */
+    /**
+     * The lag, in events, at which the agent's thread takes over the replay. It can read this many in a few
+     * milliseconds.
+     */
     private static final long NEAR = 500;
     private static final long PAUSE_NS = 1_000_000;
     private static final int POLLS_PER_HEAP_CHECK = 100;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.cluster;
 
-/** The read model's start point belongs to another history than the cluster's events. */
+/** The read model's start point was built from a different event stream than the cluster's. */
 final class HistoryMismatchException extends IllegalStateException
 {
     private static final long serialVersionUID = 1L;

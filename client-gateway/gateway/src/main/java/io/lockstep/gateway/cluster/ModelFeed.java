@@ -71,8 +71,8 @@ final class ModelFeed implements EventHandler
     }
 
     /**
-     * Starts from a restored model and expects the events after the checkpoint. An event that the model already has and
-     * that arrives again proves that both share one history.
+     * Starts from a restored model and expects the events after the checkpoint. The first of them may already be in the
+     * model. Reading such an event again verifies that the model was built from this event stream.
      */
     void begin(final ReadModel known, final Checkpoint checkpoint)
     {
@@ -186,7 +186,7 @@ final class ModelFeed implements EventHandler
         }
     }
 
-    /** The time until {@link #track} has work without a new event. */
+    /** The time until {@link #track} must run again if no event arrives. */
     long idleTimeoutNs(final long nowNs)
     {
         if (!isObserved || null != fault || !model.isAtCommandBoundary())

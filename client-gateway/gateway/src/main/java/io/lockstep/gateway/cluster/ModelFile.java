@@ -35,11 +35,12 @@ final class ModelFile
     }
 
     /**
-     * A loaded file. Its parts are written while events arrive, so they may be at different events.
+     * A loaded file. Its parts were written while events arrived, so they may be at different events.
      *
-     * @param checkpoint precedes the last event that all parts include; that event is read again.
+     * @param checkpoint the position just before the last event that all parts include; that event is read again.
      * @param last the latest event that any part includes.
-     * @param lastHash the unsigned chain hash of that event. A mismatch means that the file is from another history.
+     * @param lastHash the unsigned chain hash of event {@code last}. If the cluster's hash differs, the file was built
+     *     from another event stream.
      */
     record Content(ReadModel model, Checkpoint checkpoint, long last, long lastHash)
     {

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * Chooses and loads the read model's start point on a background thread: the gateway's own file, a node's snapshot if
- * that saves many events, or else the first event.
+ * Chooses and loads the read model's start point on a background thread. It prefers the gateway's own file, but takes a
+ * node's snapshot if that avoids replaying many events. With neither, the model starts from the first event.
  */
 final class ModelLoader implements AutoCloseable
 {
@@ -98,7 +98,10 @@ final class ModelLoader implements AutoCloseable
         return HeapEstimate.neededBytes(modelBytes) <= maxHeapBytes;
     }
 
-    /** The file's header decides between file and snapshot, so that the heap need not hold both. */
+    /**
+     * Chooses between the file and a snapshot by reading only the file's header, so that the heap need not hold both
+     * models.
+     */
     private ModelStartPoint find()
     {
         final Checkpoint saved = rejected.contains(Source.FILE) ? null : savedCheckpoint();
@@ -148,7 +151,10 @@ final class ModelLoader implements AutoCloseable
         }
     }
 
-    /** The history before a snapshot is read into a second model, if the heap holds one. */
+    /**
+     * Starts from a snapshot. The history before it is backfilled into a second model, if the heap has room for both
+     * models.
+     */
     private ModelStartPoint ofSnapshot(final SnapshotModelBuilder snapshot, final boolean hasFile)
     {
         final long bytes = snapshot.model().heapBytes();

@@ -5,10 +5,16 @@ import io.lockstep.gateway.model.ReadModel;
 
 import java.util.concurrent.TimeUnit;
 
-/** Observes the read model on the agent's thread, once it has caught up with the cluster. It must not block. */
+/**
+ * Observes the read model on the agent's thread, once the model has caught up with the cluster. An observer must not
+ * block.
+ */
 public interface ModelObserver extends ModelListener
 {
-    /** The sleep while work waits for buffer space, or for a thread that does not signal. */
+    /**
+     * How long the agent sleeps before it retries pending work. It must poll, because nothing wakes it when buffer
+     * space becomes free or when a background thread finishes its task.
+     */
     long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(250);
 
     ModelObserver NONE = new ModelObserver()

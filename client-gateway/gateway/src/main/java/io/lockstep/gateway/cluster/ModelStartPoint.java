@@ -35,7 +35,7 @@ record ModelStartPoint(
         return new ModelStartPoint(source, null, checkpoint, last, lastHash, null);
     }
 
-    /** Checks an incoming event against the hash that the model has recorded for it. */
+    /** Throws if an incoming event is event {@code last} and its chain hash differs from the saved one. */
     void check(final long eventSeq, final long chainHash)
     {
         if (eventSeq == last && chainHash != lastHash)

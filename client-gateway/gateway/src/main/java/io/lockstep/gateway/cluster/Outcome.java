@@ -51,8 +51,8 @@ public record Outcome(
     }
 
     /**
-     * Whether a different request had the effect, so that no copy of this one changed anything. True for a retry with a
-     * new timestamp, and for the cancel of a cancelled order.
+     * Whether this is a duplicate because a different request already had the same effect, so that no copy of this
+     * request changed anything. True for a retry with a new timestamp, and for the cancel of a cancelled order.
      */
     public boolean isRedundant()
     {

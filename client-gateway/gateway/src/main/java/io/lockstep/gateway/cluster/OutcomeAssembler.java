@@ -111,8 +111,8 @@ final class OutcomeAssembler implements ExchangeListener
         {
             final PendingRequest request = waitingForModel.peekFirst();
             // The command is applied even if the model does not show it in time, so a timeout still reports success.
-            // The model may need longer than the timeout for a large mass cancel, so that waits while the model
-            // advances.
+            // The model may need longer than the timeout for a large mass cancel, so the timeout of a mass cancel
+            // restarts whenever the model advances.
             final long sinceNs =
                 request.command instanceof ClusterCommand.MassCancel ? progressNs : request.submittedNs;
             if (request.outcome.eventSeq() > modelEventSeq && nowNs - sinceNs < readTimeoutNs)
@@ -179,15 +179,15 @@ final class OutcomeAssembler implements ExchangeListener
     {
         final ClusterCommand.NewOrder placed = request.command.newOrder();
         final boolean isStatus = ExecType.STATUS == report.execType();
-        // The command's other reports may be about its counterparties' orders. A duplicate's order may have been
-        // renamed.
+        // The command's other reports may be about its counterparties' orders, so match by client order id. A status
+        // report, which answers a duplicate, is always taken, because its order may have been renamed since.
         if (null == placed || isStatus || placed.requestId().equals(report.clientOrderId()))
         {
             final boolean isNew = request.command instanceof ClusterCommand.NewOrder && !isStatus;
             request.order = OrderReport.of(report, placed, isNew ? null : model.order(report.orderId()));
             if (isStatus)
             {
-                // The fills so far came from a reply that was interrupted.
+                // Any fills collected so far came from an earlier reply that was interrupted, so discard them.
                 request.fills.clear();
             }
             else if (ExecType.TRADE == report.execType())
@@ -217,7 +217,10 @@ final class OutcomeAssembler implements ExchangeListener
             report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(), report.feeAssetId());
     }
 
-    /** A duplicate carries the times of the command that had the effect. */
+    /**
+     * Builds the outcome from the command's last report. A duplicate gets the time of the earlier command that had the
+     * effect.
+     */
     private static Outcome outcomeOf(final PendingRequest request, final ExecutionReportDecoder last)
     {
         final FirstCopy first = request.firstCopy;
@@ -268,7 +271,8 @@ final class OutcomeAssembler implements ExchangeListener
         final PendingRequest request = pending.get(report.correlationId());
         if (null != request)
         {
-            // Another gateway may have used the same correlation id, but not after this command was sent.
+            // Another gateway may have used the same correlation id. The first copy is therefore this gateway's own
+            // only if it was also processed after this command was sent.
             final boolean isOwn = report.firstCorrelationId() == report.correlationId() &&
                 report.firstEventSeq() >= request.seenEventSeq;
             request.firstCopy = new FirstCopy(

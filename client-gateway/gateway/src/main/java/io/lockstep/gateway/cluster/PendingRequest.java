@@ -26,7 +26,7 @@ final class PendingRequest
     Outcome outcome;
 
     /**
-     * The copy of a request that received the verdict.
+     * The first copy of a request that the cluster processed. Later copies get its result.
      *
      * @param isOwn whether this command was that copy, and was resent because its reply was lost.
      * @param isDuplicate whether that copy was itself a duplicate.

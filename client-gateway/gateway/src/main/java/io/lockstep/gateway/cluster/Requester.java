@@ -11,7 +11,10 @@ public record Requester(Lane lane, long clientId)
     /** A request without a key or a known address. */
     public static final Requester ANONYMOUS = new Requester(Lane.QUERY, 0);
 
-    /** Each lane has its own capacity, so a flood in one rejects nothing in another. */
+    /**
+     * A class of requests for admission control. Each lane has its own capacity, so a flood in one lane causes no
+     * rejects in another.
+     */
     public enum Lane
     {
         /** Requests that change nothing. */

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import java.util.function.BiFunction;
 
 /**
- * Restores the read model from a start point, feeds it the later events, and saves it periodically. A start point that
- * turns out to be from another history than the nodes' is replaced by another one.
+ * Restores the read model from a start point, feeds it the later events, and saves it periodically. If the start point
+ * turns out not to match the nodes' event stream, another start point is loaded.
  */
 final class RestoringEventFeed implements EventFeed, EventHandler
 {

@@ -70,8 +70,8 @@ public final class ApiException extends RuntimeException
     }
 
     /**
-     * Shortens a text that may echo client input by cutting out its middle: the ends name the field and the rule.
-     * Accepts null.
+     * Shortens a text that may echo client input. It cuts out the middle, because the start names the field and the end
+     * names the rule. Accepts null.
      */
     public static String abbreviate(final String text)
     {

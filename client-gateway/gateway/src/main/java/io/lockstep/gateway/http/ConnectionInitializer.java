@@ -14,7 +14,10 @@ public final class ConnectionInitializer extends ChannelInitializer<Channel>
     private static final int MAX_LINE_BYTES = 8 * 1024;
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final int IDLE_SECONDS = 60;
-    /** The timeout advertised to clients. It is shorter, so that no request races with the idle close. */
+    /**
+     * The keep-alive timeout advertised to clients. It is shorter than the idle timeout, so that no request races with
+     * the closing of an idle connection.
+     */
     static final int KEEP_ALIVE_SECONDS = IDLE_SECONDS - 5;
 
     private final HttpDecoderConfig decoder = new HttpDecoderConfig()
@@ -58,7 +61,8 @@ public final class ConnectionInitializer extends ChannelInitializer<Channel>
             .addLast(new HttpRequestDecoder(decoder))
             .addLast(new HttpResponseEncoder())
             .addLast(new RequestAggregator(maxBodyBytes))
-            // Placed after the aggregator, so only complete requests reset the timer and a trickling one times out.
+            // Placed after the aggregator, so that only complete requests reset the timer. A request that arrives byte
+            // by byte still times out.
             .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
             .addLast(new UpgradeHandler(upgrade, connections, requests))
             .addLast(requests);

@@ -54,7 +54,8 @@ final class ConnectionLimiter
         channel.closeFuture().addListener((future) -> remove(channel, address));
         if (null != leaving)
         {
-            // The evicted connection's event loop decides, because it may have become busy by now.
+            // The connection's own event loop decides whether to close it, because the connection may have become busy
+            // by now.
             leaving.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
         }
     }

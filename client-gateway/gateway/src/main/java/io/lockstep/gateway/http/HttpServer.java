@@ -24,7 +24,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The HTTP/1.1 server, on Netty. Each connection serves one request at a time, so pipelined requests are answered in
- * order, and a connection with too many of them is not read. Connections, headers and bodies are bounded.
+ * order. The server stops reading from a connection while too many of its requests are queued. Connections, headers and
+ * bodies are bounded.
  */
 public final class HttpServer implements AutoCloseable
 {
@@ -95,7 +96,10 @@ public final class HttpServer implements AutoCloseable
         }
     }
 
-    /** Keeps only a name's local addresses: some machines list ::1 for localhost but have no IPv6. */
+    /**
+     * Resolves the hosts. Of a name's addresses, it keeps those that this machine has, because some machines list ::1
+     * for localhost but have no IPv6.
+     */
     private static Set<InetAddress> addressesOf(final String hosts)
     {
         final Set<InetAddress> addresses = new LinkedHashSet<>();

@@ -68,7 +68,8 @@ public final class LingeringClose extends ChannelInboundHandlerAdapter
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context)
     {
-        // Swallow the event: no later handler writes any more, and none may turn off reading.
+        // Swallow the event. The later handlers have nothing more to write, and they must not react by turning off
+        // auto-read.
     }
 
     @Override

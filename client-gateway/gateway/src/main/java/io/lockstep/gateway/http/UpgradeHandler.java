@@ -65,7 +65,8 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
 
     private ConnectionUpgrade.Result offer(final ChannelHandlerContext context, final FullHttpRequest request)
     {
-        // While a request is pending, the client would mistake the handshake's response for that request's.
+        // Do not upgrade while an earlier request is pending: the client would mistake the handshake's response for the
+        // response to that request.
         if (!requests.isIdle())
         {
             return ConnectionUpgrade.Result.NOT_ASKED;

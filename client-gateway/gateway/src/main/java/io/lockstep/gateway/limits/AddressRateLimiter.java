@@ -18,7 +18,7 @@ public final class AddressRateLimiter
 {
     /** Rejections per minute above which an address is banned. */
     static final int MAX_REJECTIONS = 20;
-    /** At this many tracked addresses, the counters of all that are not banned are discarded. */
+    /** Once this many addresses are tracked, the counters of all addresses that are not banned are discarded. */
     static final int MAX_ADDRESSES = 65_536;
 
     private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);

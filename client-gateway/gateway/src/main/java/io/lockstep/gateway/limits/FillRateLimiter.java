@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Limits the fills of each account's very large orders with a token bucket. An order is one command, so all other users
- * wait for its fills. The fill count is known only after matching, so the limit rejects the account's later orders.
- * Thread-safe.
+ * wait while it is matched. The fill count is known only after matching, so an order that exceeds the limit still
+ * executes, and the account's later orders are rejected. Thread-safe.
  */
 public final class FillRateLimiter
 {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class QueryTimeLimiter
 {
     static final long FREE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** A client may use one part in this many of the thread's time. */
+    /** A client may use 1/SHARE of the thread's time. */
     static final long SHARE = 100;
     static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -67,7 +67,7 @@ final class AccountMarketView
         }
     }
 
-    /** No trade of an order has been evicted if the retained trades add up to its filled quantity. */
+    /** Whether all trades of the order are retained. They are if they add up to its filled quantity. */
     boolean hasAllTradesOf(final OrderView order)
     {
         return null != order && instrumentId == order.instrumentId() &&

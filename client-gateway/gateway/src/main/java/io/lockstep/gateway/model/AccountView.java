@@ -190,7 +190,10 @@ public final class AccountView
         feeGroupId = newFeeGroupId;
     }
 
-    /** Applies a balance leg, unless its version is stale. Returns the number of versions skipped. */
+    /**
+     * Applies a balance leg, which is an event's new balance for one asset, unless its version is stale. Returns the
+     * number of versions skipped.
+     */
     long leg(final int assetId, final long available, final long held, final long version, final long timeNs)
     {
         final long previous = balance(assetId).version();

@@ -9,7 +9,7 @@ import java.util.List;
  */
 final class CandleSeries
 {
-    /** Each eviction drops one in this many of the retained candles. */
+    /** Each eviction drops 1/DROPPED_PART of the retained candles. */
     private static final int DROPPED_PART = 8;
 
     private final List<CandleAccumulator> candles = new ArrayList<>(2);

@@ -24,8 +24,8 @@ public final class Candles
     Candles(final CandlePool pool)
     {
         this.pool = pool;
-        // Eviction drops an eighth of a series. The rest must still cover 1,000 candles of each interval, and a 7-day
-        // window.
+        // An eviction drops an eighth of a series. Each capacity is chosen so that the remaining candles still cover
+        // 1,000 candles of each interval, and a 7-day ticker window.
         this.lengths = List.of(
             pool.open(TimeUnit.SECONDS.toMillis(1), 2_000),
             pool.open(TimeUnit.MINUTES.toMillis(1), 12_000),

@@ -43,7 +43,10 @@ final class ClientOrderIdIndex
         orders.add(order);
     }
 
-    /** Adds a saved order. If orders share an id, the open one wins, else the one that closed last. */
+    /**
+     * Adds a saved order. If several orders share a client order id, the id maps to the open one, or else to the one
+     * that closed last.
+     */
     void restore(final OrderView order)
     {
         final OrderView other = order.isOpen() ? null : find(order.accountId(), order.clientOrderId());

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.model;
 
 /**
- * Estimates the heap that a read model needs from its object counts. Used heap is misleading between full GCs, and the
- * first full GC of an undersized heap comes too late for an alert. The sizes assume compressed references and client
- * order ids of 36 characters.
+ * Estimates the heap that a read model needs from its object counts. Measuring the used heap would not work: the value
+ * includes garbage between full GCs, and the first full GC of an undersized heap comes too late for an alert. The sizes
+ * assume compressed references and client order ids of 36 characters.
  */
 public final class HeapEstimate
 {

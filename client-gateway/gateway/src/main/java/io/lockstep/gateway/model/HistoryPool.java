@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Bounds all histories of one kind by two limits: entries per history, and entries in total. At the total limit the
- * longest history loses its oldest entry, so a busy market never evicts a quiet one. Ties go to the least recently
- * changed history, so a new entry never evicts itself. Not thread-safe.
+ * longest history loses its oldest entry, so a busy market never evicts the entries of a quiet one. Among equally long
+ * histories, the least recently changed one loses the entry, so the entry just added is never evicted. Not thread-safe.
  */
 final class HistoryPool<T extends HistoryEntry>
 {

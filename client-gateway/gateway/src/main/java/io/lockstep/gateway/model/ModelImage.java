@@ -84,7 +84,10 @@ public final class ModelImage
         return isReading;
     }
 
-    /** Interns the value: after a start from a node snapshot, all accounts lack the same history. */
+    /**
+     * Returns the previous instance if it is equal, to save heap: after a start from a node snapshot, all accounts have
+     * the same history gap.
+     */
     HistoryGap shared(final HistoryGap missing)
     {
         if (!missing.equals(lastMissing))

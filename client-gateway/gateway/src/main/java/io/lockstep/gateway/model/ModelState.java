@@ -38,7 +38,10 @@ final class ModelState
     long clusterTimeNs;
     long versionGapCount;
     long balanceCount;
-    /** Accounts and books are saved at different events. A loaded model is consistent once replay reaches this one. */
+    /**
+     * The latest event in any part of the saved model, whose accounts and books were saved at different events. A
+     * loaded model is consistent once replay reaches this event.
+     */
     long restoredEventSeq;
     boolean isAtCommandBoundary = true;
 
@@ -89,7 +92,10 @@ final class ModelState
         return books.computeIfAbsent(instrumentId, (id) -> new BookView(maxTrades, candles));
     }
 
-    /** Moves this state's book contents into the other state's book objects, so that references to those stay valid. */
+    /**
+     * Moves this state's book contents into the other state's {@link BookView} objects and adopts those objects, so
+     * that existing references to them stay valid.
+     */
     void keepBooks(final ModelState other)
     {
         other.books.forEach((instrumentId, book) ->

@@ -19,7 +19,10 @@ final class OpenOrderCursor
     private final Iterator<AccountMarketView> markets;
     private final ModelImage copies = ModelImage.empty();
     private OrderView next;
-    /** Bounds the iteration over a market whose order list keeps growing. */
+    /**
+     * The orders left to visit in the current market. Without this bound, new orders could keep the iteration from
+     * ending.
+     */
     private int stepsLeft;
 
     OpenOrderCursor(final OrderStore orders, final AccountView account, final long eventSeq)

@@ -15,7 +15,10 @@ public final class OrderAmendments
 
     private final Long2ObjectHashMap<BoundedHistory<OrderAmendment>> byOrderId = new Long2ObjectHashMap<>();
     private final HistoryPool<OrderAmendment> pool = new HistoryPool<>(MAX_OF_ORDER, MAX_OF_ALL_ORDERS);
-    /** Upper bounds for orders loaded without their amendments: from a node snapshot or an older format. */
+    /**
+     * The highest order id and event sequence of the orders that were loaded without their amendments, from a node
+     * snapshot or an older format.
+     */
     private long lastMissingOrderId;
     private long lastMissingEventSeq;
 

@@ -95,8 +95,8 @@ public final class OrderListView
     }
 
     /**
-     * Saves or loads a list. A loaded list shares the order objects that the model retains, and owns its evicted
-     * orders.
+     * Saves or loads a list. A loaded list shares the order objects that the model retains, and keeps its own copies of
+     * the orders that the model has evicted.
      */
     static OrderListView image(final ModelImage image, final OrderListView known, final LongFunction<OrderView> kept)
     {

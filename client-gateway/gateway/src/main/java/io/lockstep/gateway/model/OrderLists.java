@@ -157,8 +157,8 @@ public final class OrderLists
     }
 
     /**
-     * Saves or loads an account's lists. Older formats store only a flag for evicted lists; {@code untilImage} then
-     * serves as their bound.
+     * Saves or loads an account's lists. Older formats store only whether lists were evicted, and not up to which id
+     * and time. {@code untilImage} then supplies these bounds.
      */
     void image(
         final ModelImage image,

@@ -208,7 +208,8 @@ final class OrderStore implements OrderListener
     }
 
     /**
-     * Saves or loads one open order of an account in an earlier part. If an order occurs twice, the first copy wins.
+     * Saves or loads one open order whose account was saved in an earlier part. If an order occurs twice, the first
+     * copy wins.
      */
     void imageOfOpenOrder(final ModelImage image, final OrderView known)
     {

@@ -241,7 +241,8 @@ public final class SnapshotModelBuilder
         final boolean hasFills = 0 != record.cumLots();
         final OrderStatus status = isPending ? OrderStatus.PENDING_NEW : isWaiting ? OrderStatus.PENDING_TRIGGER :
             hasFills ? OrderStatus.PARTIALLY_FILLED : OrderStatus.NEW;
-        // A snapshot stores only an order's creation time, so the snapshot's time stands in for the last fill.
+        // A snapshot stores only an order's creation time, so the snapshot's time stands in for the time of the last
+        // fill.
         final OrderView restored = new OrderView(terms, new OrderProgress(
             record.leavesLots() * lot, isWaiting ? 0 : record.shownLots() * lot, record.cumLots() * lot,
             record.cumQuoteAmount(), isWaiting ? OrderState.NONE : record.createTimeNs(),

@@ -18,7 +18,10 @@ public final class AddressAllowList
     /** Describes the accepted syntax in error messages. */
     public static final String RULE = "IP addresses and networks such as 192.0.2.7,10.0.0.0/8,2001:db8::/32";
 
-    /** Netty ignores an IPv6 zone, which could then carry a line break or a separator into the key file. */
+    /**
+     * The characters that are safe in the key file. Netty does not validate an IPv6 zone (the text after %), which
+     * could otherwise carry a line break or a separator into the file.
+     */
     private static final Pattern STORABLE = Pattern.compile("[\\p{Graph}&&[^,\\\\]]+");
 
     private final List<String> texts;

@@ -130,7 +130,7 @@ public final class ApiKeyFile
     }
 
     /**
-     * Durably creates an HMAC key. The result is the only disclosure of its secret.
+     * Durably creates an HMAC key. Its secret is revealed only once, in the result.
      *
      * @param accountId may be {@link ApiKey#NO_ACCOUNT}.
      * @throws IOException if the file could not be written; the key is then not created.
@@ -172,7 +172,7 @@ public final class ApiKeyFile
     /**
      * Replaces a key's credential with a new HMAC secret, and invalidates the old one at once.
      *
-     * @return the only disclosure of the new secret; null for an unknown key.
+     * @return the new secret, which is revealed only this once; null for an unknown key.
      * @throws IOException if the file could not be written; the key is then unchanged.
      */
     public NewKey rotate(final String key) throws IOException

@@ -17,7 +17,10 @@ public final class RecvWindowValidator
 
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long MAX_AHEAD_US = 1_000 * MICROS_PER_MILLI;
-    /** As milliseconds this is the year 5138, as microseconds 1973, so real timestamps are unambiguous. */
+    /**
+     * Timestamps from this value on are microseconds. The value is the year 5138 in milliseconds and the year 1973 in
+     * microseconds, so real timestamps are unambiguous.
+     */
     private static final long MICROSECOND_TIMESTAMPS_FROM = 100_000_000_000_000L;
     private static final int RECV_WINDOW_SCALE = 3;
 

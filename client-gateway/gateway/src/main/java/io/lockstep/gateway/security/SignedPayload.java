@@ -73,8 +73,9 @@ public record SignedPayload(byte[] query, byte[] body, String signature, boolean
     }
 
     /**
-     * Binance's scheme signs arbitrary bytes, so the text of a route signature could be sent as its body. Reserving the
-     * tag keeps the two schemes disjoint.
+     * Whether a payload in Binance's scheme starts with the route tag, which makes it invalid. That scheme signs
+     * arbitrary bytes, so the signed text of a route signature could otherwise be replayed as a request body, with the
+     * same signature.
      */
     boolean mimicsRoute()
     {

@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Scans one account's stored events by time. They are numbered from 1 without gaps, in time order. Fills are in one
- * table and all other events in another, with 100,000 numbers per partition. Single use.
+ * Scans one account's stored events by time. The events are numbered from 1 without gaps, in time order. Fills are in
+ * one table and all other events in another. Each partition covers a range of 100,000 event numbers. An instance serves
+ * one query.
  */
 final class AccountEventScanner
 {

@@ -6,8 +6,8 @@ import io.lockstep.gateway.error.ApiErrors;
 import java.time.Instant;
 
 /**
- * The first event covered by the tables of public trades, deposits, withdrawals and client order ids. A store that an
- * earlier release filled has no rows in them from before its upgrade.
+ * The first event covered by the tables of public trades, deposits, withdrawals and client order ids. Earlier releases
+ * did not write these tables, so an upgraded store has no rows in them from before the upgrade.
  *
  * @param since the time of the event {@code sinceSeq}.
  */

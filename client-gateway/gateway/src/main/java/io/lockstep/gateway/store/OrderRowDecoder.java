@@ -36,7 +36,10 @@ final class OrderRowDecoder
             .forEach((row) -> trailingStops.put(row.getLong("order_id"), row));
     }
 
-    /** The first columns of a long-lived order reach their TTL before the others. */
+    /**
+     * Whether an order's row is absent or has partly expired. The columns written at placement reach their TTL before
+     * those that later events updated.
+     */
     static boolean isExpired(final Row order)
     {
         return null == order || order.isNull("order_type");
@@ -77,7 +80,7 @@ final class OrderRowDecoder
             workingTimeNs(row), updateTimeNs, row.getLong("event_seq"), OrderStatus.valueOf(row.getString("status")),
             row.isNull("close_reason") ? CloseReason.NONE : CloseReason.valueOf(row.getString("close_reason")),
             !isClosed(row), lists.idOf(orderId), null == trailing ? pendingDelta : trailing.getInt("trailing_delta"),
-            // The row's last update is the event that started the trailing.
+            // The last update of the trailing stop's row is the event at which the stop started to trail.
             null == trailing || trailing.isNull("from_price") ? OrderState.NONE : timeNs(trailing, "updated_at")));
     }
 
@@ -106,7 +109,10 @@ final class OrderRowDecoder
         return row.isNull(column) ? OrderState.NONE : row.getLong(column);
     }
 
-    /** The nanosecond column is stale when an earlier release has written the row since. */
+    /**
+     * Reads a time, preferring its nanosecond column. An earlier release updates only the millisecond column, so the
+     * nanosecond column is ignored if the two disagree.
+     */
     static long timeNs(final Row row, final String column)
     {
         if (row.isNull(column))

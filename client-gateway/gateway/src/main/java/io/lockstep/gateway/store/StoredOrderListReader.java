@@ -97,8 +97,8 @@ final class StoredOrderListReader
     }
 
     /**
-     * Finds candidate list ids in the order history. The orders of a list have the same time and consecutive ids, which
-     * rules out most orders without a query.
+     * Finds candidate list ids in the order history. The orders of a list have the same time and consecutive ids. This
+     * test rules out most other orders without querying the table of lists.
      */
     private static final class ListIdScanner
     {

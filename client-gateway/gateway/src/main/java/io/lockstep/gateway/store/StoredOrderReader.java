@@ -121,7 +121,9 @@ final class StoredOrderReader
         return rows.hasNext() ? rows.next() : null;
     }
 
-    /** Takes the next batch. A query by time never splits changes with equal times, and sorts those by order id. */
+    /**
+     * Takes the next batch. In a query by time, changes with equal times stay in one batch and are sorted by order id.
+     */
     private static List<Change> next(final PeekableChanges changes, final HistoryQuery query)
     {
         final List<Change> some = new ArrayList<>();
@@ -266,8 +268,8 @@ final class StoredOrderReader
     }
 
     /**
-     * Returns null if the order does not match, or this change is not its sort position: by time, that is its last
-     * change.
+     * Returns the order, or null if it does not match the query. An order has several changes but must appear once, so
+     * this also returns null for all changes but one: the last in a query by time, and the first in a query by id.
      */
     private static OrderState read(
         final Change change, final Row row, final OrderRowDecoder decoder,

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Searches stored events for the sequence number at a given time. Events are numbered from 1 without gaps, in time
- * order, and stored in buckets; the oldest may have expired. Each round trip probes many numbers, since that costs
+ * order, and stored in buckets; the oldest may have expired. Each query probes many numbers at once, since that costs
  * about as much as probing one.
  */
 final class TimeSearch
@@ -27,8 +27,8 @@ final class TimeSearch
     }
 
     /**
-     * {@code newest} is the number of a stored event, so that absent events before it count as expired; 0 if none has
-     * expired.
+     * {@code newest} is the number of a stored event. An absent event up to that number counts as expired, and one
+     * above it as not yet written. Pass 0 if no event has expired.
      */
     TimeSearch(final long bucketSize, final long newest, final Times times)
     {
@@ -45,7 +45,7 @@ final class TimeSearch
             return 1;
         }
         final long bucket = bucketOf(timeMs);
-        // Invariant: events up to low are before the time, and high is not.
+        // Invariant: the events up to number low are before the time, and event number high is not.
         long low = bucket * bucketSize;
         long high = low + bucketSize;
         while (high - low > 1)

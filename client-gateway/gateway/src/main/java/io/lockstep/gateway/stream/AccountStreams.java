@@ -31,7 +31,10 @@ final class AccountStreams
     private final List<ListStatus> lists = new ArrayList<>();
     private final List<Movement> movements = new ArrayList<>();
     private final Map<Long, Set<Integer>> changedAssets = new TreeMap<>();
-    /** The latest fill of an order by quote quantity. Such orders are always takers, so only one trades at a time. */
+    /**
+     * The latest fill of an order by quote quantity. Such orders are always takers, so only one of them is trading at
+     * any time, and one field is enough.
+     */
     private ExecutionReport lastQuoteFill;
 
     /** A balance change that no order caused, such as a deposit. */
@@ -111,7 +114,8 @@ final class AccountStreams
         final ReferenceData data = model.referenceData();
         stopReports.forEach(ExecutionReport::onCommandEnd);
         lists.forEach((status) -> publish(status, data));
-        // Deltas go first: clients add them to their balance, and the absolute balance that follows overrides the sum.
+        // Publish the deltas before the absolute balances. A client adds a delta to its own balance, so the opposite
+        // order would count the change twice.
         movements.forEach((movement) -> publish(movement, data));
         changedAssets.forEach((accountId, assetIds) -> publish(model.account(accountId), assetIds, data));
         clear();

@@ -93,8 +93,9 @@ final class ExecutionReport
     }
 
     /**
-     * An order by quote quantity reports the same base quantity throughout. A market order closes within its command,
-     * so it reports the executed quantity. A stop order is reported before that is known, so it reports none.
+     * The base quantity to report. An order by quote quantity has none, but all its reports must show the same value. A
+     * market order closes within its command, so it reports the executed quantity. A stop order is reported before its
+     * executed quantity is known, so it reports no quantity.
      */
     private long reportedQuantity()
     {

@@ -35,7 +35,8 @@ final class LevelChangeDetector
     boolean moveTo(final LevelChanges changes)
     {
         final boolean hasChanged = move(Side.BUY, bids, changes) | move(Side.SELL, asks, changes);
-        // New maps: a cleared HashMap keeps its table, and every later command would iterate over the largest one.
+        // Allocate new maps. A cleared HashMap keeps its capacity, so after one large command every later command would
+        // iterate over a large table.
         bids = new HashMap<>();
         asks = new HashMap<>();
         return hasChanged;

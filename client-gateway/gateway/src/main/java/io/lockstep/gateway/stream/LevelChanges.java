@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The price levels that changed since the last depth update. Updates are gapless: each starts at the event after the
- * previous update's last, even if that update had no subscribers. A level that changed and changed back is included,
- * since a client may have fetched a depth snapshot in between.
+ * The price levels that changed since the last depth update. Updates are gapless: each starts right after the last
+ * event of the previous update, even if that update had no subscribers. A level that changed and changed back is
+ * included, since a client may have fetched a depth snapshot in between.
  */
 final class LevelChanges
 {

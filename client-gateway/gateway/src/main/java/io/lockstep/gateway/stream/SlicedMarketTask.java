@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs a periodic task for every market, in slices over several duty cycles, so that orders do not wait for thousands
- * of markets. A pass that becomes due during the previous one starts when that ends. Not thread-safe.
+ * of markets. If a pass becomes due while the previous pass is running, it starts when the previous pass ends. Not
+ * thread-safe.
  */
 final class SlicedMarketTask
 {

@@ -12,15 +12,16 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Queues the messages of account and trade streams, in order per stream, and encodes them when their command is
- * complete. One command can cause a million messages, so all but its first batch go to a backlog per stream. Each duty
- * cycle encodes a bounded part of the backlogs, round-robin, and no faster than a stream's fastest subscriber reads.
- * Not thread-safe.
+ * complete. One command can cause a million messages, so only its first {@link #BATCH_MESSAGES} are encoded at once,
+ * and the rest go to a backlog per stream. Each duty cycle encodes a bounded part of the backlogs, round-robin, and no
+ * faster than a stream's fastest subscriber reads. Not thread-safe.
  */
 final class StreamEventQueue
 {
     static final int BATCH_MESSAGES = 64;
     /**
-     * How long a backlog yields to back pressure. After that it is sent anyway, and slow subscribers are disconnected.
+     * How long a backlog waits for its subscribers to have buffer space. After that it is sent anyway, and slow
+     * subscribers are disconnected.
      */
     static final long STALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int MAX_CREDIT_MESSAGES = 1_024;
@@ -34,8 +35,8 @@ final class StreamEventQueue
     private long backlogMessages;
     private int commandMessages;
     /**
-     * Extra drain budget, one for each message of a small command that joins a backlog, so that backlogs shrink under
-     * load.
+     * Extra messages that the next drain may publish. Each message of a command's first batch that must join a backlog
+     * adds one, so that backlogs shrink even under steady load.
      */
     private int creditMessages;
 
@@ -56,7 +57,9 @@ final class StreamEventQueue
         }
     }
 
-    /** When all backlogs together exceed {@code maxMessages}, the subscribers of the longest are disconnected. */
+    /**
+     * When all backlogs together exceed {@code maxMessages}, the subscribers of the longest backlog are disconnected.
+     */
     StreamEventQueue(final StreamHub hub, final Outbox outbox, final long maxMessages)
     {
         this.hub = hub;

@@ -33,7 +33,10 @@ public final class StreamPublisher implements ModelObserver
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int TICKS_PER_SECOND = 10;
     private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A queued report retains about 250 bytes, so the backlogs take at most an eighth of the heap. */
+    /**
+     * The backlogs may hold one message per this many bytes of heap. A queued report retains about 250 bytes, so they
+     * take at most an eighth of the heap.
+     */
     private static final long HEAP_BYTES_PER_MESSAGE = 2_048;
 
     private final StreamHub hub;
@@ -154,7 +157,7 @@ public final class StreamPublisher implements ModelObserver
         });
     }
 
-    /** Contains a publishing failure, so that it does not stop order processing. */
+    /** Catches a failure while publishing, so that it does not stop order processing. */
     private void guarded(final Runnable publication)
     {
         try
@@ -252,7 +255,8 @@ public final class StreamPublisher implements ModelObserver
     private void onSecond()
     {
         final long nowNs = TimeUnit.MICROSECONDS.toNanos(epochMicros.getAsLong());
-        // Watermark: recent trades may still be in flight, but not those older than the last event or the delay.
+        // The watermark, before which no more trades will arrive. Recent trades may still be in flight, but none that
+        // is older than the last event or more than DELAY_NS old.
         final long completeMs = TimeUnit.NANOSECONDS.toMillis(Math.max(model.clusterTimeNs(), nowNs - DELAY_NS));
         final boolean isOver = secondSweep.runSlice((market) ->
         {

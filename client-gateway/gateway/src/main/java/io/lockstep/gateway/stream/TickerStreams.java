@@ -54,7 +54,8 @@ final class TickerStreams
     {
         for (final Kind of : kinds)
         {
-            // Take the flag before creating the list, so that the list's topics include the new subscriber's.
+            // Clear the new-subscriber flag before creating the list. In the other order, a client that subscribes in
+            // between would miss its first full array.
             of.areAllNew = Topic.takeNewReader(of.ofAllMarkets);
             of.arrayMessage = outbox.new EventList(of.ofAllMarkets);
         }

@@ -53,7 +53,7 @@ final class ApiConnection extends WebSocketConnection
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private final FairnessQuota turn = new FairnessQuota();
     private final long connectedUs;
-    /** The subscription that ends with the logon, or null. */
+    /** The id of the subscription that was made with the session's logon and ends at logout; null if there is none. */
     private String logonSubscriptionId;
     private boolean isServing;
     private long authorizedUs;
@@ -231,7 +231,10 @@ final class ApiConnection extends WebSocketConnection
         }
     }
 
-    /** A logon's subscription ends with the logon. Subscriptions made with their own signature continue. */
+    /**
+     * Logs on, or logs out if the key is null. A subscription made with the previous logon ends. Subscriptions made
+     * with their own signature continue.
+     */
     private void changeLogon(final ClientMessage message, final ApiKey key)
     {
         final boolean isEnding = key != session.key() && subscriptions().containsKey(logonSubscriptionId);

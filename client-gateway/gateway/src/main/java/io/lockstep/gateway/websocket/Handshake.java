@@ -33,8 +33,8 @@ final class Handshake
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
 
     /**
-     * Sends the handshake response before installing the frame decoder. Netty does the reverse, and so can respond to
-     * an early frame before the handshake.
+     * Sends the handshake response before installing the frame decoder. Netty does the reverse, so it may answer a
+     * frame that arrives early before it has sent the handshake response.
      */
     private static final class Handshaker extends WebSocketServerHandshaker13
     {

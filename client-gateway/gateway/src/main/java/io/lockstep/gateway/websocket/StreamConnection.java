@@ -210,8 +210,8 @@ final class StreamConnection extends WebSocketConnection
         {
             case "SUBSCRIBE" ->
             {
-                // Subscribe before responding, so that the client misses no event after the response. Events are still
-                // written after it.
+                // Subscribe before responding, so that the client misses no event after the response. The response is
+                // still written before the first event.
                 read(streams(message.listed()));
                 reply(message, ResponseEncoder.NULL);
             }

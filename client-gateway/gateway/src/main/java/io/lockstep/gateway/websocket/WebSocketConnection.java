@@ -96,7 +96,8 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     }
 
     /**
-     * A frame that has no response cannot be rejected with 429, so only a ban has an effect: it closes the connection.
+     * Charges weight for a frame that gets no response. Such a frame cannot be rejected with 429, so exceeding the
+     * limit has no effect until the address is banned. A ban closes the connection.
      */
     private void chargeFrame()
     {
@@ -172,7 +173,7 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
             }
             else
             {
-                // Subscribe the successor first, so that the topic is never without a subscriber.
+                // Subscribe the topic's next subscription first, so that the topic is never without a subscriber.
                 hub.subscribe(ofTopic.iterator().next(), context.executor());
             }
             hub.unsubscribe(subscription, context.executor());

@@ -97,7 +97,10 @@ public final class AccountResource
         });
     }
 
-    /** Fee rates differ by market, but the response has one pair. Reporting the highest never understates a fee. */
+    /**
+     * Fee rates differ by market, but the response has only one maker rate and one taker rate. Reporting the highest
+     * never understates a fee.
+     */
     private static FeeRates highestRates(final ReadModel model, final AccountView account)
     {
         int makerPpm = Integer.MIN_VALUE;

@@ -127,7 +127,10 @@ public final class AdminChangeResource
             .thenAccept(call::reply);
     }
 
-    /** Without an account, sets the exchange-wide limits. For one account, an omitted limit falls back to those. */
+    /**
+     * Without an account, sets the exchange-wide limits. With an account, an omitted limit falls back to the
+     * exchange-wide one.
+     */
     private CompletableFuture<Void> setOrderRates(final HttpCall call)
     {
         final long accountId = call.params().optionalLong("accountId", 1, MAX_ID, ExchangeCommands.ALL_ACCOUNTS);

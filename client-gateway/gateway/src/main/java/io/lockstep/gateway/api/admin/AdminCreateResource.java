@@ -27,15 +27,16 @@ import java.util.function.Predicate;
 /**
  * The admin routes that create assets, instruments and accounts.
  * <p>
- * The core reports the creation of an identical entity as a duplicate. Below feature level 5, that entity may come from
- * this same request after a resend, so a duplicate does not prove that the request had no effect.
+ * If an identical entity exists already, the core reports the command as a duplicate. Below feature level 5, this same
+ * request may have created that entity before the gateway resent the command. A duplicate therefore does not prove that
+ * the request had no effect.
  */
 public final class AdminCreateResource
 {
     private static final long MAX_ID = (1L << 53) - 1;
     /**
-     * Generated account ids have twelve random digits. Gateways thus need no shared counter, and avoid both the small
-     * ids that operators choose and the ids that a restored backup has lost.
+     * Generated account ids have twelve random digits, so gateways need no shared counter. Such ids also avoid the
+     * small ids that operators choose, and the ids of accounts that were lost in a restore from a backup.
      */
     private static final long MIN_PICKED_ID = 100_000_000_000L;
     private static final int MAX_PICKS = 8;
@@ -100,7 +101,10 @@ public final class AdminCreateResource
             .thenAccept(call::reply);
     }
 
-    /** Clients write ADA_TUSD without the underscore, so an instrument named ADATUSD would receive its orders. */
+    /**
+     * Rejects a symbol that already resolves to another instrument. For example, clients write ADA_TUSD without the
+     * underscore, so an instrument named ADATUSD would receive orders meant for ADA_TUSD.
+     */
     private static void requireOwnName(final InstrumentRequest instrument, final Instrument namesake)
     {
         if (null != namesake && namesake.instrumentId() != instrument.instrumentId())
@@ -170,7 +174,8 @@ public final class AdminCreateResource
         {
             return cluster.execute(call, call.attributed(command));
         }
-        // Send the command even if the entity exists: it has no effect, and a copy gets the first copy's verdict.
+        // Send the command even if the entity exists. The command then changes nothing, but a resent request gets the
+        // same result as its first copy.
         return cluster.read(call, exists::test).thenCompose((wasTaken) ->
             cluster.execute(call, call.attributed(command)).thenApply((outcome) ->
             {
@@ -183,7 +188,10 @@ public final class AdminCreateResource
             }));
     }
 
-    /** Reports an unknown outcome, because a reject would deny an effect that the request may have had. */
+    /**
+     * Reports an unknown outcome, because this request may have created the entity, and a reject would claim that it
+     * did not.
+     */
     private static ApiException creatorUnknown(final String id)
     {
         final ApiException unknown = ApiErrors.outcomeUnknown();

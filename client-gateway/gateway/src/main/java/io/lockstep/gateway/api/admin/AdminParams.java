@@ -41,7 +41,7 @@ final class AdminParams
         return feePpm(params, "makerFee", -MAX_FEE_PPM);
     }
 
-    /** In parts per million. It must cover the maker's rebate. */
+    /** The taker fee in parts per million. It must cover the maker's rebate. */
     static int takerFeePpm(final Params params, final int makerFeePpm)
     {
         return feePpm(params, "takerFee", Math.max(0, -makerFeePpm));

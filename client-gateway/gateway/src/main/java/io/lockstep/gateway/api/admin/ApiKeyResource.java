@@ -124,7 +124,10 @@ public final class ApiKeyResource
             .thenCompose((exists) -> exists ? completedFuture(null) : requireNewAccount(call, accountId));
     }
 
-    /** Another session may just have created the account. A read after any reply of the cluster includes it. */
+    /**
+     * Checks again for an account that another cluster session may just have created. Any query to the cluster will do:
+     * after its reply, a read waits until the model has caught up with that reply.
+     */
     private CompletableFuture<Void> requireNewAccount(final HttpCall call, final long accountId)
     {
         return cluster.submit(call, new QueryOrder(accountId, 1, 1, null))
@@ -231,8 +234,8 @@ public final class ApiKeyResource
     }
 
     /**
-     * Answers a copy of an earlier request with the key's current state. It omits the secret, because anyone who saw
-     * the request can replay it.
+     * If the request is a copy of an earlier one, replies with the key's current state and returns true. The response
+     * omits the secret, because anyone who saw the request can replay it.
      */
     private boolean answerCopy(final HttpCall call)
     {

@@ -8,12 +8,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deduplicates API key changes by request. They bypass the cluster, which deduplicates all other requests. A replayed
- * rotation would otherwise void the secret that the first one returned. Thread-safe.
+ * Deduplicates requests that change API keys. The cluster deduplicates all other requests, but these never reach it.
+ * Without this class, a replayed rotation would invalidate the secret that the first rotation returned. Thread-safe.
  */
 final class KeyChangeDeduplicator
 {
-    /** Longer than any recvWindow; measured by the requests' timestamps. */
+    /**
+     * How long a request is remembered, which is longer than any recvWindow. Age is measured by the requests'
+     * timestamps.
+     */
     private static final long RETENTION_NS = TimeUnit.MINUTES.toNanos(3);
 
     private final Map<RequestKey, String> changedKeys = new LinkedHashMap<>();

@@ -124,7 +124,7 @@ public final class LegacyResource
             .thenAccept(call::reply);
     }
 
-    /** A cancel command, and the reason to reject it or null. */
+    /** A cancel command. {@code violation} is the reason to reject it, or null if there is none. */
     private record CancelTarget(CancelOrder command, ApiException violation)
     {
     }
@@ -139,7 +139,7 @@ public final class LegacyResource
                 new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null),
                 OrderPreconditions.violation(order, name, CancelRestriction.NONE).orElse(null));
         }
-        // Any instrument will do: this command is sent only to fetch the verdict of an earlier copy.
+        // Any instrument id will do: this command is sent only to fetch the result of an earlier copy of the request.
         return new CancelTarget(
             new CancelOrder(call.accountId(), 1, name.orderId(), name.clientOrderId()),
             RejectTable.errorOf(

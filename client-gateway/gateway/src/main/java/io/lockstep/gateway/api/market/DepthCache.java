@@ -21,7 +21,10 @@ final class DepthCache
     /** A response of {@code MAX_LEVELS} takes up to 64 KiB, so the cache holds 32 MiB at most. */
     private static final int SLOTS = 512;
     private static final int MAX_LEVELS = 1_000;
-    /** For the render queue's accounting: a price level is much shorter than an order or a trade. */
+    /**
+     * The render queue counts this many price levels as one row, because a level is much shorter than an order or a
+     * trade.
+     */
     private static final int LEVELS_PER_ROW = 8;
 
     private final AtomicReferenceArray<Answer> answers = new AtomicReferenceArray<>(SLOTS);

@@ -44,8 +44,8 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
     }
 
     /**
-     * Detects repeats by instrument, because a symbol has several spellings. This bounds the list by the number of
-     * markets.
+     * Rejects a list that names an instrument twice. It compares instruments, because a symbol has several spellings.
+     * The list thus cannot be longer than the number of markets.
      */
     private static List<Instrument> distinct(final String symbols, final Function<String, Instrument> instruments)
     {

@@ -78,7 +78,8 @@ public final class TickerResource
     }
 
     /**
-     * Splits a long list over several reads, so that orders can pass between them. Each row is consistent in itself.
+     * Splits a long list over several reads, so that the cluster agent can send orders between them. Each row is
+     * consistent, but different rows may show different moments.
      */
     private CompletableFuture<List<String>> readRemaining(final HttpCall call, final Table table)
     {

@@ -65,7 +65,8 @@ final class CancelThenPlaceHandler
             {
                 throw cancelled.error();
             }
-            // Every copy of the request gets the same verdict on its cancel, and so sends the same command next.
+            // The cluster gives every copy of the request the same result for its cancel, so every copy sends the same
+            // new order.
             final NewOrder next = new NewOrder(order.terms(), order.trailingDelta(), cancelled.isDone());
             return attempt(call, (part) -> orders.place(part, old.instrument(), next, detail))
                 .thenAccept((placed) -> answer(call, cancelled, placed));
@@ -81,7 +82,8 @@ final class CancelThenPlaceHandler
     {
         if (cancelled.isDone() && placed.isWorthRepeating() && null == placed.error().reject())
         {
-            // The cluster has no verdict on the new order, so another copy of the request may place it, or may have.
+            // The cluster has neither applied nor rejected the new order for this copy of the request. Another copy may
+            // have placed the order, or may still place it.
             call.fail(ApiErrors.outcomeUnknown());
             return;
         }

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Finds the fills of a placed order for its response. The cluster's reply has none for a duplicate, and omits some when
- * its egress backlog is nearly full. The read model then supplies them.
+ * Finds the fills of a placed order for its response. The cluster's reply has no fills for a duplicate, and omits some
+ * when the cluster's egress backlog is nearly full. The read model then supplies them.
  */
 final class FillLookup
 {

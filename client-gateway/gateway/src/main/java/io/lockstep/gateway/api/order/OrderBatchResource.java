@@ -86,7 +86,9 @@ public final class OrderBatchResource
         });
     }
 
-    /** Sends all commands without waiting for replies. The last reply completes the response, on its own thread. */
+    /**
+     * Sends all commands without waiting for replies. The thread that completes the last part also sends the response.
+     */
     private static <T> CompletableFuture<Void> handleEach(
         final HttpCall call, final List<T> batch, final BiFunction<HttpCall, T, CompletableFuture<Void>> handler)
     {

@@ -158,7 +158,10 @@ public final class OrderChangeResource
         });
     }
 
-    /** The cluster's command has no side: the new order inherits the old one's. So the gateway rejects a change. */
+    /**
+     * The cluster's replace command has no side field: the new order inherits the old order's side. The gateway must
+     * therefore reject a change of side itself.
+     */
     private static boolean changesSide(final Replacement wanted, final AccountView account)
     {
         final OrderState old = wanted.old().find(account);
@@ -335,7 +338,7 @@ public final class OrderChangeResource
             .thenAccept(call::reply);
     }
 
-    /** A retry, and each copy of it, is answered with the amendment that gave the order this quantity. */
+    /** Answers a duplicate amend request with the earlier amendment that gave the order this quantity. */
     private static JsonWriter amendedBefore(
         final HttpCall call,
         final ReadModel model,
@@ -405,7 +408,7 @@ public final class OrderChangeResource
             cluster.readOrElse(call, (model) -> cancelledBefore(call, model, outcome), ClusterFacade::outcomeUnknown);
     }
 
-    /** The orders' cancellations are the last events of the command. */
+    /** The event of the first cancellation. A mass cancel ends with one event per cancelled order. */
     private static long firstEventSeq(final Outcome outcome)
     {
         return outcome.eventSeq() - outcome.affectedOrders() + 1;

@@ -103,7 +103,7 @@ public final class OrderJson
         json.endObject();
     }
 
-    /** Only a duplicate has the field, so a first response has Binance's fields alone. */
+    /** Writes the field {@code duplicate} only for a duplicate, so that a first response has only Binance's fields. */
     public static JsonWriter duplicate(final JsonWriter json, final Outcome outcome)
     {
         return outcome.isDuplicate() ? json.field("duplicate", true) : json;

@@ -31,7 +31,9 @@ public final class OrderListParams
     private static final Set<OrderType> PROFIT =
         Set.of(OrderType.LIMIT_MAKER, OrderType.TAKE_PROFIT, OrderType.TAKE_PROFIT_LIMIT);
     private static final Set<OrderType> LOSS = Set.of(OrderType.STOP_LOSS, OrderType.STOP_LOSS_LIMIT);
-    /** The longest list id that leaves room for an order's number as a suffix. */
+    /**
+     * The longest client list id that leaves room for the suffix, such as ":1", that turns it into a client order id.
+     */
     private static final int MAX_STEM_LENGTH = 34;
 
     private final ClientOrderIdGenerator clientOrderIds;
@@ -83,7 +85,7 @@ public final class OrderListParams
         return list(terms, ContingencyType.OCO, pair(call.params(), terms, "above", "below", 1));
     }
 
-    /** The take-profit order comes first, whichever side it is on. */
+    /** Parses an OCO pair. The take-profit order comes first, whether it is above or below the market price. */
     private List<NewOrder> pair(
         final Params params, final Terms terms, final String above, final String below, final int number)
     {
@@ -230,7 +232,8 @@ public final class OrderListParams
     }
 
     /**
-     * Derives an order's id from the list's id. A retried list must have identical orders, or it would be placed twice.
+     * Derives a client order id from the client list id. The result is deterministic, because a retried list with
+     * different order ids would be placed a second time.
      */
     private static String idOf(final String clientListId, final int number)
     {

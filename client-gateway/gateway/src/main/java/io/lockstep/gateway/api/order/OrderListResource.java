@@ -111,7 +111,10 @@ public final class OrderListResource
         return json.endArray().endObject();
     }
 
-    /** The fallback without the model: the orders come from the command, and their ids follow the first order's. */
+    /**
+     * The fallback without the model. The orders come from the command, and their ids are consecutive from the first
+     * order's id.
+     */
     private static JsonWriter placed(
         final HttpCall call, final NewOrderList command, final Outcome outcome, final Instrument instrument)
     {

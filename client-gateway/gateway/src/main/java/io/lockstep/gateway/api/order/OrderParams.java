@@ -93,7 +93,7 @@ public final class OrderParams
         return new NewOrder(order.clientOrderId(clientOrderId(params)), trailingDelta, false);
     }
 
-    /** Clients tag orders with these for their own bookkeeping. They are validated and then dropped. */
+    /** Validates and then drops the strategy parameters, with which clients tag orders for their own bookkeeping. */
     private static void checkStrategy(final Params params)
     {
         params.optionalLong("strategyId", 0, Long.MAX_VALUE, 0);
@@ -221,7 +221,10 @@ public final class OrderParams
         return params.mandatoryDecimal(name, instrument.quantityScale());
     }
 
-    /** More decimals than even the asset has pass here, because Binance reports them as "too much precision". */
+    /**
+     * Throws a filter failure for a value with more decimals than the market allows. A value with more decimals than
+     * even the asset has is left to the caller, because Binance reports that as "too much precision".
+     */
     private static void rejectFraction(
         final Params params,
         final String name,
@@ -304,7 +307,9 @@ public final class OrderParams
         return null == given ? clientOrderIds.next() : given;
     }
 
-    /** The type is null for an order list. */
+    /**
+     * Parses {@code newOrderRespType}, whose default depends on the order type. {@code type} is null for an order list.
+     */
     static OrderJson.Detail detail(final Params params, final OrderType type)
     {
         final String given = params.optional("newOrderRespType");

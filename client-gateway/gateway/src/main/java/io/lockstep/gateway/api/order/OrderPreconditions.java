@@ -18,8 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Checks the conditions on an existing order that the exchange does not check itself. Another copy of the request may
- * see the order in another state, so every reject is recorded in the cluster, and all copies get the same verdict.
+ * Checks the conditions on an existing order that the exchange does not check itself. A resent copy of the request may
+ * see the order in another state. The gateway therefore records each of these rejects in the cluster, which gives all
+ * copies the same verdict: applied or rejected.
  */
 public final class OrderPreconditions
 {
@@ -44,7 +45,10 @@ public final class OrderPreconditions
             .thenApply(ClusterFacade::isRejected);
     }
 
-    /** Fails with the error if the reject stands. Otherwise the caller must send the command. */
+    /**
+     * Records the reject in the cluster, and fails with the error. If an earlier copy of the request was applied, the
+     * future completes normally instead, and the caller must send the command.
+     */
     public CompletableFuture<Void> rejectUnlessApplied(
         final HttpCall call, final ClusterCommand command, final ApiException error)
     {

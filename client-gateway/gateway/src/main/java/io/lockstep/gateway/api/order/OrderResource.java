@@ -129,7 +129,10 @@ public final class OrderResource
             NANOSECONDS.toMillis(cluster.cancelSignedAtNs(call.accountId(), old.updateTimeNs()));
     }
 
-    /** An earlier copy of the request may have found the order still open. Its verdict stands. */
+    /**
+     * Whether the second attempt was also rejected for its client order id. That happens if an earlier copy of the
+     * request found the old order still open, because the cluster repeats that copy's result.
+     */
     private static boolean isIdStillTaken(final Outcome again)
     {
         return RejectCode.DUPLICATE_CLIENT_ORDER_ID == again.reject();
@@ -255,7 +258,12 @@ public final class OrderResource
                 completedFuture(lookup.json()).thenAccept(call::reply));
     }
 
-    /** The response from the model, or null if the model lacks the order, and the exchange's id for the store. */
+    /**
+     * The result of looking up an order in the model.
+     *
+     * @param json the response, or null if the model lacks the order.
+     * @param chainId identifies the exchange in a later query of the CQL store.
+     */
     private record Lookup(JsonWriter json, long chainId)
     {
     }
