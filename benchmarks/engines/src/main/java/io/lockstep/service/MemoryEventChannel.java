@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Batches events as a node does, and copies each batch into three term buffers as Aeron does. The terms have their real
- * size, so cache behaviour is realistic.
+ * Batches events as a node does, and copies each batch into three term buffers as Aeron does. The term buffers have
+ * their real size, so cache behaviour is realistic.
  */
 final class MemoryEventChannel implements EventChannel
 {

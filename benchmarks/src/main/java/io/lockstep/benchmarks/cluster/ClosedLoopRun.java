@@ -80,7 +80,7 @@ final class ClosedLoopRun implements CommandOutcomeListener
         mix.next(sequence, command);
         if (!transport.send(command))
         {
-            // The order mix has already advanced, so this order must be retried until the transport accepts it.
+            // The order generator has already advanced, so this order must be retried until the transport accepts it.
             do
             {
                 idle.idle(transport.poll());

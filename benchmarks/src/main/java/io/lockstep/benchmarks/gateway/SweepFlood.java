@@ -49,7 +49,10 @@ final class SweepFlood implements AutoCloseable
     private ApiKey taker;
     private int resting;
 
-    /** Uses the four accounts after those of the main load. Every second one is funded as a buyer. */
+    /**
+     * Uses the four account ids that follow those of the main load. Every second of these accounts is funded as a
+     * buyer.
+     */
     SweepFlood(final LoadOptions options, final int fills)
     {
         url = options.gatewayUrl;
@@ -64,7 +67,7 @@ final class SweepFlood implements AutoCloseable
         taker = accounts.keys().get(1);
     }
 
-    /** Switches to a taker whose fill rate limit is still unused. */
+    /** Switches to another taker account, whose fill rate limit the warm-up has not used up. */
     void endWarmUp()
     {
         taker = accounts.keys().get(3);

@@ -91,7 +91,7 @@ final class BridgeProbe implements AutoCloseable
      *
      * @param eventSeq of the event, or {@link CommandOutcomeListener#NO_EVENT_SEQ} for the last event that the bridge
      *     has received at the next poll.
-     * @return the clock's time at which they held it, or -1 on timeout.
+     * @return the clock's time at which both sinks held the event, or -1 on timeout.
      */
     long awaitCaughtUp(final long eventSeq, final long timeoutNs)
     {
@@ -114,7 +114,8 @@ final class BridgeProbe implements AutoCloseable
     }
 
     /**
-     * Returns a percentile of the actual polling interval in nanoseconds, which is the resolution of the row latencies.
+     * Returns a percentile of the actual polling interval in nanoseconds. That interval is the resolution of the
+     * measured latencies to the stores.
      */
     long intervalAtPercentile(final double percentile)
     {

@@ -64,7 +64,10 @@ public final class HttpConnection implements AutoCloseable
         // poll() does the writing, so only an error from poll() leaves the outcome unknown.
     }
 
-    /** Returns true after the keep-alive timeout, when the server's close could race with a new request. */
+    /**
+     * Returns true if the connection has been idle for the server's keep-alive timeout. The server might then close it
+     * just as a new request is sent.
+     */
     private boolean isOld()
     {
         return System.nanoTime() - answeredNs >= TimeUnit.SECONDS.toNanos(response.keepAliveSeconds());

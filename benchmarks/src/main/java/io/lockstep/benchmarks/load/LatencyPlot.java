@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Plots latency by percentile as an SVG. Both axes are logarithmic: each further nine of the percentile takes the same
- * width. Single-threaded.
+ * Plots latency by percentile as an SVG. Both axes are logarithmic: the percentiles 90, 99, 99.9 and 99.99 are evenly
+ * spaced. Single-threaded.
  */
 public final class LatencyPlot
 {
@@ -33,7 +33,7 @@ public final class LatencyPlot
     private static final double[] TICKS = {50, 90, 99, 99.9, 99.99};
     private static final double FIRST_NINES = nines(TICKS[0]);
     private static final int LAST_NINES = 4;
-    /** The 100th percentile is at infinity on this axis, so the maximum is drawn at the next nine. */
+    /** The 100th percentile is at infinity on this axis, so the maximum is drawn where 99.999 would be. */
     private static final int MAX_NINES = LAST_NINES + 1;
     private static final int POINTS_PER_NINE = 20;
     private static final int MILLI_NS_POWER = 6;

@@ -3,9 +3,9 @@ package io.lockstep.benchmarks.load;
 import io.lockstep.client.InstrumentRequest;
 
 /**
- * The load's dedicated assets and instrument, so that it knows their scales and leaves users' books alone. As in the
- * demo, assets have eight decimals, the tick is 0.01, the lot is 0.000001, and fees are 10 (maker) and 20 (taker) basis
- * points.
+ * The assets and the instrument that the load client creates for itself, so that it knows their scales and leaves
+ * users' books alone. As in the demo, assets have eight decimals, the tick is 0.01, the lot is 0.000001, and fees are
+ * 10 (maker) and 20 (taker) basis points.
  */
 public final class LoadInstrument
 {

@@ -56,7 +56,7 @@ public final class LoadResult
     public long unsent;
     /** Send attempts that met back pressure. */
     long backPressured;
-    /** Commands that the client library resent. */
+    /** Commands that {@code ExchangeClient} resent automatically. */
     public long resends;
     /** The highest event sequence number in any response. */
     long maxEventSeq = CommandOutcomeListener.NO_EVENT_SEQ;

@@ -199,8 +199,8 @@ public final class LoadSession implements AutoCloseable
     }
 
     /**
-     * Waits for the bridge to catch up, then for every order's rows. Missing rows void the run. Returns the catch-up
-     * time, or -1 on timeout.
+     * Waits until the bridge has caught up, and then until every order's database rows are stored. Missing rows void
+     * the run. Returns the catch-up time, or -1 on timeout.
      */
     private long settle(
         final LoadResult result,

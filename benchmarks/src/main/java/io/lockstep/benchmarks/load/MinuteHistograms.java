@@ -35,8 +35,8 @@ final class MinuteHistograms
     }
 
     /**
-     * Merges the minutes from {@code begin} (counted from 0) to {@code end}, which is exclusive and may exceed the
-     * last.
+     * Merges the histograms of the minutes from {@code begin} (counted from 0) to {@code end}. The end is exclusive,
+     * and may lie beyond the last minute.
      */
     Histogram between(final int begin, final int end)
     {

@@ -4,8 +4,8 @@ import io.lockstep.sbe.common.Side;
 
 /**
  * Generates the load's orders deterministically: matching sell and buy pairs at the middle price, interleaved with
- * orders that rest. Even accounts sell and odd accounts buy, so no delivery order can cause a self-trade.
- * Single-threaded.
+ * orders that rest. Even accounts sell and odd accounts buy, so there is no self-trade, in whatever sequence the orders
+ * arrive. Single-threaded.
  */
 public final class OrderMixGenerator
 {

@@ -8,9 +8,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Measures each order's latency until a store holds its events: the first sample in which the store's position is at or
- * past the order's last event. The position is written after all rows up to it, so a result is never too low, and too
- * high by at most the polling interval.
+ * Measures each order's latency until a store holds its events. The latency ends at the first sample in which the
+ * store's position is at or past the order's last event. The bridge advances the position only after it has written all
+ * rows up to it. A latency is therefore never too low, and it is too high by at most the polling interval.
  * <p>
  * Thread-safe. An order may be registered before or after the sample that covers it; {@link #onOrder} never blocks.
  */

@@ -81,7 +81,7 @@ final class WebSocketTransport implements OrderTransport
             answers.add(message);
         }
 
-        /** The connection's commands in flight then time out, which voids the run. */
+        /** Closes the connection. Its commands in flight then time out, which voids the run. */
         @Override
         public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
         {

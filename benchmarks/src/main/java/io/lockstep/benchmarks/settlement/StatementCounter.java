@@ -35,7 +35,7 @@ public final class StatementCounter implements RequestTracker
         this.context = context;
     }
 
-    /** Turns counting on or off. It is off in timed rounds, because it costs time. */
+    /** Turns counting on or off. Counting is off in timed rounds, because it would slow them down. */
     static void count(final boolean isWanted)
     {
         isCounting = isWanted;

@@ -48,7 +48,8 @@ public final class SoakReport implements Callable<Integer>
     private static final List<Limit> LIMITS = List.of(
         new Limit("heap after a collection", "min_over_time(jvm_memory_used_bytes{area=\"heap\"}[10m])",
             "{{job}} {{instance}}", TimePlot.Unit.BYTES, 0.1, 16 * MEGABYTE),
-        // Take the maximum over all nodes: a new leader grows to the size of the previous one.
+        // Take the maximum over all nodes, because a new leader's memory grows to that of the previous leader, which is
+        // not a leak.
         new Limit("memory", "max by (job) (process_resident_memory_bytes)",
             "{{job}}", TimePlot.Unit.BYTES, 0.1, 32 * MEGABYTE),
         new Limit("threads", "jvm_threads_current", "{{job}} {{instance}}", TimePlot.Unit.NUMBER, 0, 3),

@@ -18,7 +18,10 @@ final class RoundValues
         return new RoundValues(values.stream().mapToDouble(Double::parseDouble).toArray());
     }
 
-    /** Returns other / this for each round. Pairing by round cancels noise that slows both engines. */
+    /**
+     * Returns, for each round, the value of {@code other} divided by this object's value. Pairing by round cancels
+     * noise that slows both engines.
+     */
     RoundValues ratioOf(final RoundValues other)
     {
         final double[] ratios = new double[Math.min(values.length, other.values.length)];

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The benchmark's command streams. The user supplies one; exchange-core generates the others deterministically on first
- * use. Single-threaded.
+ * The benchmark's command streams. The user supplies one stream, {@link #GIVEN}. The others are generated
+ * deterministically with exchange-core on first use. Single-threaded.
  */
 final class StreamLibrary implements AutoCloseable
 {

@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Compares Lockstep's balances after a stream with exchange-core's, both without fees. Totals must be equal for every
- * account and currency. Free amounts must be equal after one correction: exchange-core holds a buy at its reserve
- * price, and Lockstep at its limit price.
+ * account and currency. Free amounts must be equal after one correction: exchange-core holds the funds of a buy order
+ * at its reserve price (the highest price to which it may be moved), whereas Lockstep holds them at its limit price.
  */
 final class BalanceComparison
 {

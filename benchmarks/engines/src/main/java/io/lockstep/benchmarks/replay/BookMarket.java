@@ -13,7 +13,8 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
  * The market for a {@link BookMessages} file: one instrument whose tick and lot are one minor unit, and accounts funded
- * for all their orders. If that total would overflow, a single account gets the maximum amount.
+ * for all their orders. If the sum of these funds would overflow a long, there is only one account, which gets the
+ * maximum amount.
  */
 final class BookMarket implements ReplayMarket
 {

@@ -14,8 +14,9 @@ import io.lockstep.core.types.TimeInForce;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Fills a new core's window of closed orders, so that timing sees the steady state: the tables are at full size, and
- * each closing order evicts another. The only other trace is one empty account.
+ * Fills a new core with as many closed orders as it retains, so that timing sees the steady state: the tables are at
+ * full size, and each order that closes evicts another. Apart from these orders, it leaves only one empty account
+ * behind.
  */
 final class ClosedOrderPreloader
 {

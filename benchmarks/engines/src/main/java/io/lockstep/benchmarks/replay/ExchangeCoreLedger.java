@@ -12,7 +12,8 @@ import java.util.TreeMap;
 final class ExchangeCoreLedger
 {
     /**
-     * A user's free balances. Any user with a profile may place orders, even a suspended one that a fill has recreated.
+     * A user's free balances. Any user with a profile may place orders. Suspending a user removes the profile, but a
+     * fill of a resting order recreates it, and the suspended user may then place orders too.
      */
     private static final class Profile
     {
@@ -191,8 +192,8 @@ final class ExchangeCoreLedger
         if (taker.isBid)
         {
             makerParty.add(quote, lots * (price * quoteScaleK - makerFee));
-            // A budget order gets its whole budget back at the first fill and pays for each fill, which nets out at its
-            // end.
+            // For a FOK_BUDGET buy, the whole held budget is returned at the first fill, and the cost of each fill is
+            // then deducted. After the last fill, the buyer has thus got back the unspent budget.
             takerParty.add(quote, taker.isBudget ?
                 (0 == taker.filled ? taker.reserveBidPrice * quoteScaleK : 0) - lots * price * quoteScaleK :
                 lots * (taker.reserveBidPrice - price) * quoteScaleK);

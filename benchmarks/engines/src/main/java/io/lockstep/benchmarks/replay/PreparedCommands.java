@@ -56,7 +56,10 @@ final class PreparedCommands
     private long[] commands = new long[LONGS_PER_COMMAND * 1024];
     private int count;
     private long ordersBefore;
-    /** Always odd, so that multiplying by it gives every command a distinct id. */
+    /**
+     * The factor that turns a command's index into its client order id. It is always odd, so that the ids stay distinct
+     * when the product overflows.
+     */
     private int idFactor = 1;
 
     PreparedCommands()
@@ -186,7 +189,10 @@ final class PreparedCommands
         }
     }
 
-    /** Prefetches for a range of upcoming commands. */
+    /**
+     * Passes a range of upcoming commands to the prefetcher, which loads the data that they will need into the CPU
+     * cache.
+     */
     void show(final int begin, final int end, final CommandPrefetcher prefetcher)
     {
         for (int index = begin; index < end; index++)

@@ -37,7 +37,7 @@ final class ReplayListener extends NoEvents
         remainderLots = 0;
     }
 
-    /** Returns the lots of the latest incoming order that neither traded nor rest. */
+    /** Returns the lots of the latest incoming order that were neither traded nor left resting in the book. */
     long remainderLots()
     {
         return remainderLots;

@@ -14,7 +14,7 @@ public final class StreamDigests
     public static final int TRADE = 0;
     /** Event kind: a cancel or a reduction. */
     public static final int REDUCE = 1;
-    /** Event kind: the remainder of an order that neither traded nor rests. */
+    /** Event kind: the remainder of an order that was neither traded nor left resting in the book. */
     public static final int REJECT = 2;
     /** Event kind: a command that did not succeed. */
     public static final int NON_SUCCESS = 3;
@@ -28,8 +28,8 @@ public final class StreamDigests
     private final Digest trades = new Digest();
     private final Digest results = new Digest();
     /**
-     * The format leaves the fields of a NON_SUCCESS record undefined, so there is one digest per interpretation: the
-     * command's ids, zeros, or all of the command's fields.
+     * The format leaves the fields of a NON_SUCCESS record undefined. There is therefore one event digest for each way
+     * to fill them: with the command's ids, with zeros, or with all of the command's fields.
      */
     private final Digest[] events = {new Digest(), new Digest(), new Digest()};
     private final Digest l2 = new Digest();

@@ -63,7 +63,7 @@ final class StreamMarket implements ReplayMarket
         assetByCurrency.putIfAbsent(currency, assetByCurrency.size() + 1);
     }
 
-    /** Returns the smallest price scale at which a price step is a whole mantissa. */
+    /** Returns the smallest price scale (number of decimals) at which one price step is an integer. */
     private int priceScale(final int symbol)
     {
         final long baseScaleK = stream.baseScaleK(symbol);

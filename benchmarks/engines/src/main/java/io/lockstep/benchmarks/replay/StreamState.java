@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Collects the final books from Lockstep's state, and the matching balances by exchange-core's formulas, as digests,
- * sums and the rows of {@code expected-*.csv}. The order is by symbol id, asks then bids, best price first. Other state
- * is ignored.
+ * Collects the final books from Lockstep's state, and computes the corresponding balances by exchange-core's formulas.
+ * The results are digests, sums and the rows of {@code expected-*.csv}. They are sorted by symbol id, asks then bids,
+ * best price first. Other state is ignored.
  */
 final class StreamState implements StateVisitor
 {

@@ -16,8 +16,8 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
  * Translates an exchange-core stream into Lockstep commands by running it once through the core. It emulates the rules
- * that only exchange-core has: a reserve price limits a move; an order id can be reused; an order whose id is in use
- * matches but does not rest; and its own fees and holds decide a reject for insufficient funds.
+ * that only exchange-core has. A bid cannot be moved above its reserve price. An order id can be reused. An order whose
+ * id is in use matches but does not rest. Whether funds are insufficient is decided by exchange-core's fees and holds.
  */
 final class StreamTranslator
 {
@@ -208,7 +208,8 @@ final class StreamTranslator
         }
         if (isGtc && isIdInUse && listener.remainderLots() > 0 && !sameId.isLive)
         {
-            // The order filled the resting order with the same id, so the id is now free and the remainder may rest.
+            // The new order filled the resting order that had the same id. The id is now free, so the new order's
+            // remainder may rest.
             place(command, order, OrderType.LIMIT, TimeInForce.GTC, listener.remainderLots());
         }
         else if (listener.remainderLots() > 0)

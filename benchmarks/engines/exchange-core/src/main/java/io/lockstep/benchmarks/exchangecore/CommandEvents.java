@@ -16,7 +16,8 @@ final class CommandEvents
     {
         digests.onResult(command.resultCode.getCode(), sequence, command.orderId, command.uid, command.price,
             command.size, command.reserveBidPrice);
-        // exchange-core puts a reject event before the trades that preceded it, so feed it last.
+        // exchange-core lists the reject event of an order's remainder first, although it happened after the trades.
+        // Feed it last.
         MatcherTradeEvent rejected = null;
         for (MatcherTradeEvent event = command.matcherEvent; null != event; event = event.nextEvent)
         {

@@ -20,8 +20,9 @@ import java.util.List;
  * exchange-core without its threads: one risk engine and one matching engine with Direct books, called in pipeline
  * order (hold, match, release) by the owning thread.
  * <p>
- * Margin trading is off, which spares the risk engine a check of open positions. Events are allocated: 0.5.3 is built
- * with its event pool off ({@code ExchangeCore.EVENTS_POOLING}), in its pipeline too.
+ * Margin trading is off, which spares the risk engine a check of open positions. Every event is a new object, because
+ * exchange-core 0.5.3 is built with its event pool off ({@code ExchangeCore.EVENTS_POOLING}). The same holds for its
+ * multi-threaded pipeline.
  */
 final class InlineExchange
 {
@@ -75,7 +76,10 @@ final class InlineExchange
                 .build());
     }
 
-    /** Executes a command with result code NEW and no events. Afterwards the command holds its result and events. */
+    /**
+     * Executes a command, which must have the result code NEW and no events. Afterwards the command holds its result
+     * and events.
+     */
     void execute(final long sequence, final OrderCommand command)
     {
         riskEngine.preProcessCommand(sequence, command);

@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 /**
  * exchange-core as released: its Disruptor pipeline with one risk and one matching engine, its throughput settings, a
  * yielding wait strategy and unpinned threads. The calling thread submits prepared API objects, as exchange-core's own
- * throughput test does. A range ends with the result of its last command, which with a journal follows the write to
- * disk.
+ * throughput test does. A range of commands is complete when the result of its last command arrives. With a journal,
+ * that result arrives only after the write to disk.
  */
 final class PipelineRun implements TimedRun
 {
@@ -170,8 +170,9 @@ final class PipelineRun implements TimedRun
 
     /**
      * Works around a start-up race in exchange-core. The risk release processor's {@code run} only records its start
-     * sequence; the risk hold thread drives it afterwards. If both run at once, it starts one command too late and that
-     * thread hangs. So it runs here, before anything can be submitted.
+     * sequence; the risk hold thread drives the processor afterwards. If {@code run} overlaps with the first command,
+     * the processor starts one command too late, and the risk hold thread hangs. So {@code run} is called here, before
+     * anything can be submitted.
      */
     private static Thread newThread(final Runnable processor)
     {

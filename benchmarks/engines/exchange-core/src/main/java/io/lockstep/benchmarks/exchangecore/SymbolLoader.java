@@ -19,7 +19,8 @@ import java.util.List;
  * library that fails on current JDKs. A persist request instead passes each engine, on its own thread, to the
  * serialisation processor, which is this class. No snapshot is stored; journalling is delegated to exchange-core.
  * <p>
- * Each engine's thread calls {@link #storeData}. Call {@link #state} only after seeing that request's result.
+ * Each engine's thread calls {@link #storeData}. Call {@link #state} only after the persist request's result has
+ * arrived.
  */
 final class SymbolLoader extends DummySerializationProcessor
 {

@@ -54,7 +54,10 @@ record WorkloadShape(int symbols, int depth, int commands, int spread, Mix mix)
         }
     }
 
-    /** Parses {@code NAME=VALUE} arguments named after the record's components. Defaults resemble {@code single-1m}. */
+    /**
+     * Parses {@code NAME=VALUE} arguments named after the record's components. The defaults resemble {@code single-1m},
+     * exchange-core's own benchmark stream.
+     */
     static WorkloadShape parse(final List<String> arguments)
     {
         final Map<String, String> values = new HashMap<>(
