@@ -133,7 +133,10 @@ public final class ClusterLogReplayer
         }
     }
 
-    /** Skipping a record that a later Aeron version adds would leave its state out of every later snapshot. */
+    /**
+     * Creates the error for an unknown record, which a later Aeron version may add. Skipping the record would leave its
+     * state out of every later snapshot.
+     */
     static IllegalStateException unknownRecord(final String source, final MessageHeaderDecoder header)
     {
         return new IllegalStateException("unknown record in the " + source + ": schemaId=" + header.schemaId() +

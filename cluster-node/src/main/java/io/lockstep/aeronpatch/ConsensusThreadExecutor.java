@@ -26,7 +26,7 @@ public final class ConsensusThreadExecutor
 
     private void runNext()
     {
-        // Read before the atomic write, because there is rarely a task.
+        // A plain read avoids the atomic swap in the usual case, in which no task is pending.
         if (null != next.get())
         {
             final FutureTask<Void> task = next.getAndSet(null);

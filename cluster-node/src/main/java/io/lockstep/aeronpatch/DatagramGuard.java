@@ -23,8 +23,8 @@ import java.nio.ByteOrder;
 
 /**
  * A receive endpoint that drops datagrams in which a frame or a request declares more bytes than it contains. Aeron
- * checks neither. Cluster and Archive allocate the declared length before they authenticate the sender, so a length of
- * 2 GB kills the node.
+ * checks neither length. Aeron Cluster and Aeron Archive allocate a buffer of the declared length before they
+ * authenticate the sender, so a declared length of 2 GB would kill the node.
  */
 public final class DatagramGuard extends SelectedReceiveEndpoint
 {
@@ -158,7 +158,9 @@ public final class DatagramGuard extends SelectedReceiveEndpoint
             next += Integer.BYTES + (buffer.getInt((int)next, ByteOrder.LITTLE_ENDIAN) & UNSIGNED);
             unreadFields--;
         }
-        // The decoder reads an omitted length from the bytes after the message: its alignment, then the next frame.
+        // If the request omits a field's length, the decoder reads it from the bytes after the message: first the
+        // alignment padding, then the next frame. An omitted length must therefore lie within the padding and read as
+        // zero.
         final int alignedEnd = BitUtil.align(end, FRAME_ALIGNMENT);
         return next == end && end + unreadFields * Integer.BYTES <= alignedEnd && isZero(buffer, end, alignedEnd);
     }

@@ -45,7 +45,10 @@ public final class DriverConnector
         }
     }
 
-    /** Starts at the driver's last heartbeat, which is about a second old at most, and slews as the driver's does. */
+    /**
+     * Returns a clock that starts at the driver's last heartbeat, which is about a second old at most. Like the
+     * driver's clock, it then slews towards the system clock.
+     */
     private static EpochClock driverClock(final String aeronDirectoryName)
     {
         final MappedByteBuffer cnc =
@@ -58,7 +61,7 @@ public final class DriverConnector
         {
             final long heartbeatMs = new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(
                 cnc, CncFileDescriptor.createMetaDataBuffer(cnc))).consumerHeartbeatTime();
-            // A driver that has shut down leaves -1.
+            // A driver that has shut down sets its heartbeat time to -1.
             return heartbeatMs > 0 ? SlewedClock.startingAt(heartbeatMs) : SlewedClock.INSTANCE;
         }
         finally

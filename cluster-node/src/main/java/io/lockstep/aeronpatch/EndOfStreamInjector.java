@@ -33,7 +33,10 @@ public final class EndOfStreamInjector
     /** Time to let the leader's last datagrams drain from the socket. */
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MAX_SETTLES = 100;
-    /** Waits allowed for a gap to fill: a leader that shuts down gracefully still retransmits. */
+    /**
+     * How many times to wait SETTLE_NS for a gap in the log to fill. A leader that shuts down gracefully still
+     * retransmits lost datagrams.
+     */
     private static final int MAX_SETTLES_OF_LOSS = 5;
 
     private final String endpoint;

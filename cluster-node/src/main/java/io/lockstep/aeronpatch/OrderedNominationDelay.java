@@ -27,8 +27,9 @@ public final class OrderedNominationDelay extends Random
     }
 
     /**
-     * Only the first attempt of an election is ordered. Otherwise a first member that can send but not receive would
-     * disrupt every attempt without ever winning.
+     * Returns the nomination delay as a fraction of the maximum. Only the first attempt of an election uses id order;
+     * retries are random. Otherwise the member with the lowest id, if it could send but not receive, would disrupt
+     * every attempt without ever winning.
      */
     @Override
     public double nextDouble()

@@ -6,7 +6,8 @@ import java.io.File;
 
 /**
  * Opens Aeron's recording log, the file that lists a node's leadership terms and snapshots. Aeron intends the file for
- * the consensus module alone. A second instance is safe beside it as long as that instance only reads.
+ * the consensus module alone. Other code may safely open it while the consensus module runs, as long as that code only
+ * reads.
  */
 public final class RecordingLogFile
 {

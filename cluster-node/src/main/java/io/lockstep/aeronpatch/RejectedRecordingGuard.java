@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Aborts the service's wait for a snapshot recording that the archive has rejected. Aeron reports the rejection but
- * keeps waiting for the recording's counter, forever if it missed the counter's short life. On the leader that would
- * stall all trading. Confined to the service thread.
+ * keeps waiting for the recording's counter to appear. The counter of a rejected recording exists only briefly, and if
+ * Aeron misses it, the wait never ends. On the leader that would stall all trading. Confined to the service thread.
  */
 public final class RejectedRecordingGuard
 {

@@ -46,7 +46,10 @@ public final class ReplyBacklog
         return queue.isEmpty();
     }
 
-    /** The last quarter is reserved for replies to other commands. */
+    /**
+     * Whether the queue is over three quarters full. The last quarter is reserved for replies to other commands, so
+     * that one command with very many reports does not use up the queue.
+     */
     public boolean isNearlyFull()
     {
         return queue.size() > MAX_BYTES - MAX_BYTES / 4;

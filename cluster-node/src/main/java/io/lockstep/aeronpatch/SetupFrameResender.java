@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Resends the setup frame of a new leader's log. Followers open their sockets just after the first one is sent, and
- * Aeron repeats it only after 100 ms, during which trading is stalled. Confined to the media driver's thread.
+ * Resends the setup frame of a new leader's log. Followers open their sockets just after the first setup frame is sent,
+ * so they miss it. Aeron repeats the frame only after 100 ms, during which trading is stalled. Confined to the media
+ * driver's thread.
  */
 public final class SetupFrameResender
 {
@@ -95,7 +96,7 @@ public final class SetupFrameResender
         @Override
         public int send(final ByteBuffer buffer)
         {
-            // Data frames never have this length, so they pay only for this comparison.
+            // Only a datagram of this length can be a setup frame, so data frames skip the further checks.
             if (SetupFlyweight.HEADER_LENGTH == buffer.remaining())
             {
                 onSend(this, buffer);

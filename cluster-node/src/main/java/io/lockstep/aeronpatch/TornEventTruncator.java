@@ -58,7 +58,8 @@ public final class TornEventTruncator
     }
 
     /**
-     * The archive truncates only at a valid frame header, and the page with that header may never have been written.
+     * Writes a frame header at the position. The archive truncates only at a valid frame header, and after a power loss
+     * the page with the original header may be missing from the disk.
      */
     private static void putHeader(final SegmentFiles recording, final long position)
     {

@@ -23,7 +23,7 @@ import java.util.List;
 
 /**
  * Repairs recordings that were active when the archive was killed or lost power. At start-up, Aeron scans the last
- * segment of each for its end.
+ * segment of each such recording to find where it ends.
  * <p>
  * Aeron fails to start if the last frame is torn, with only its first pages on disk. Such a frame was never
  * acknowledged, so it is erased. The log is never truncated further: a bad frame with data after it is corruption.

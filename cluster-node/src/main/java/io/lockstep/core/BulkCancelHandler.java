@@ -98,7 +98,10 @@ final class BulkCancelHandler
         return openBefore - state.orders.openCount();
     }
 
-    /** Returns the account's next order outside the current order's list, because a cancel closes the whole list. */
+    /**
+     * Returns the account's next order that is not in the current order's OCO, OTO or OTOCO list. Cancelling one order
+     * of a list closes the list's other orders too.
+     */
     private int nextBeyondList()
     {
         final int list = state.lists.listOf(order.orderId());

@@ -57,7 +57,8 @@ final class ContingencyHandler
     void onTriggered(final Order order)
     {
         final long releasedAmount = closeOthers(order.orderId(), OrderStatus.EXPIRED);
-        // A trailing market buy has no fixed cost, so it takes over everything that the list held.
+        // A trailing market buy has no fixed cost, so it takes over the funds that the list's other orders have just
+        // released.
         final long missingAmount = 0 != order.trailingBps() && !order.hasLimit() ? releasedAmount :
             OrderRules.fullHold(order) - order.heldAmount();
         if (missingAmount > 0)

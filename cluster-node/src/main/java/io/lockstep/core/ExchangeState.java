@@ -59,7 +59,8 @@ final class ExchangeState
     void begin(final long chainId)
     {
         this.chainId = chainId;
-        // Traders do not know the chain id, so they cannot compute the secret that salts client order id hashes.
+        // Client order id hashes are salted with a secret derived from the chain id. Traders do not know the chain id,
+        // so they cannot choose ids that collide.
         orders.idSecret(Hashing64.finish(chainId));
         if (isInitialised())
         {

@@ -437,8 +437,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * Records that the verdict of a rejected order was evicted. From now on a resent copy of that order is rejected as
-     * stale. Ignores an unknown account.
+     * Records that the stored result (verdict) of a rejected order was evicted. A resend of that order can no longer be
+     * recognised, so from now on it is rejected as stale. Ignores an unknown account.
      */
     public void forgetRejectedOrder(final long accountId, final long requestTimeNs)
     {

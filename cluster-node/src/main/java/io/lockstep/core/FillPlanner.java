@@ -8,13 +8,14 @@ import io.lockstep.core.types.SelfTradePrevention;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Simulates the fills of an incoming order without trading. A MARKET order needs the result for its hold, a FOK order
- * to learn whether it can fill. The result must equal the trades of {@link MatchingEngine}, self-trade prevention
- * included.
+ * Simulates the fills of an incoming order without trading. A MARKET order needs the result to compute its hold, and a
+ * FOK order needs it to learn whether it can fill. The result must equal the trades of {@link MatchingEngine},
+ * self-trade prevention included.
  * <p>
- * A rejected FOK or MARKET order pays no fee, so planning must stay cheap. The planner reads the volumes of whole price
- * levels. It reads single orders only at levels where the same account has an order, or while that is cheaper than
- * scanning the account's orders.
+ * A rejected FOK or MARKET order pays no fee, so planning must stay cheap. The planner therefore reads the total volume
+ * of each price level where it can. Self-trade prevention requires it to read single orders at the levels where the
+ * same account has an order. To find those levels, it either reads every order on its way or scans the account's open
+ * orders, whichever is cheaper.
  */
 final class FillPlanner
 {
@@ -22,7 +23,10 @@ final class FillPlanner
     private final Order order;
     private final LongHashSet ownPrices = new LongHashSet();
     private boolean areOwnPricesKnown;
-    /** Resting orders that may still be read before scanning the account's own orders becomes cheaper. */
+    /**
+     * How many more resting orders the planner may read before it becomes cheaper to scan the account's own open
+     * orders.
+     */
     private int ordersLeft;
     private long lots;
     private long quoteAmount;
@@ -119,7 +123,9 @@ final class FillPlanner
     }
 
     /**
-     * Hidden iceberg quantity trades after all displayed quantity, so self-trade prevention may stop the taker first.
+     * Plans one price level order by order. Returns whether planning continues at the next level. Hidden iceberg
+     * quantity trades after all displayed quantity, so self-trade prevention may stop the taker before it reaches the
+     * hidden quantity.
      */
     private boolean planByOrder(
         final int first, final int level, final long priceTicks, final OrderDraft draft, final long unit)
@@ -130,7 +136,8 @@ final class FillPlanner
             order.at(maker);
             if (order.accountIndex() == draft.accountIndex)
             {
-                // An order whose quote amount buys no lot at this price closes before self-trade prevention applies.
+                // If the taker's remaining quote amount cannot buy one lot at this price, the taker closes before
+                // self-trade prevention applies.
                 if (SelfTradePrevention.EXPIRE_MAKER != draft.selfTradePrevention ||
                     0 == wantedLots(Quantities.multiply(priceTicks, unit), draft))
                 {

@@ -24,8 +24,8 @@ import io.lockstep.core.ubs.UBSCore;
 final class MatchingEngine
 {
     /**
-     * From this feature level on, the open quantity of an order by quote quantity saturates. Below it the value
-     * overflows, so that old logs replay unchanged.
+     * From this feature level on, the open quantity of an order that is sized by a quote amount is capped, so that it
+     * fits in a long. At lower levels the value may still overflow, so that old logs replay unchanged.
      */
     private static final int SATURATES_LEAVES = 5;
 
@@ -151,7 +151,10 @@ final class MatchingEngine
         return (taker.quoteQuantity() - taker.cumQuoteAmount()) / lotPrice;
     }
 
-    /** Saturates, because at a tiny price the remaining quote amount buys more than a long quantity can express. */
+    /**
+     * Returns the lots that the order's remaining quote amount buys at this price. The result is capped, because at a
+     * tiny price the quantity would overflow a long.
+     */
     private long leavesByQuote(final Order taker, final long priceTicks, final Instrument instrument)
     {
         final long lots = affordableLots(taker, priceTicks * instrument.quotePerTickLot());
@@ -412,7 +415,10 @@ final class MatchingEngine
         }
     }
 
-    /** Activates a pending order, starts a trailing stop at its stop price, or triggers any other stop. */
+    /**
+     * Handles an order that is due. A pending order is activated. A trailing stop that has reached its stop price
+     * starts trailing. Any other stop order is triggered.
+     */
     private void reach(final Order order, final Instrument instrument)
     {
         if (order.isPending())

@@ -125,7 +125,10 @@ final class OrderCommandHandler
         return null != known && command.isIdFreedByClose && known.isClosed() ? null : known;
     }
 
-    /** Whether a command is a resend of the one that placed a known order. Never so under Binance's id reuse rule. */
+    /**
+     * Whether a command is a resend of the one that placed a known order. Always false under Binance's rule for reusing
+     * client order ids, which rejects every command that has an open order's id.
+     */
     static boolean isRepeat(final Order known, final PlaceOrder command, final OrderDraft draft)
     {
         return known.fingerprint() == draft.fingerprint && !command.isIdFreedByClose;
@@ -159,7 +162,8 @@ final class OrderCommandHandler
     RejectCode checkOwner(final PlaceOrder command, final OrderDraft draft, final int orderCount)
     {
         final Account account = ubs.accountAt(draft.accountIndex);
-        // An order that is not newer than an evicted order may be a resend of it, which can no longer be detected.
+        // If the request time is not later than that of an evicted order, this command may be a resend of that order.
+        // The resend can no longer be recognised, so the command is rejected as stale.
         if (command.requestTimeNs <= account.forgottenRequestTimeNs() || isAhead(command.requestTimeNs))
         {
             return RejectCode.STALE_REQUEST;
@@ -342,7 +346,8 @@ final class OrderCommandHandler
     private RejectCode checkMove(
         final MoveOrder command, final Instrument instrument, final long priceTicks, final long addedAmount)
     {
-        // The latest request by the client's clock wins. A delayed older request must not undo it.
+        // Of several moves, the one with the latest request time (by the client's clock) wins. An older request that
+        // arrives late must not undo a newer move.
         if (command.requestTimeNs <= target.requestTimeNs() || isAhead(command.requestTimeNs))
         {
             return RejectCode.STALE_REQUEST;

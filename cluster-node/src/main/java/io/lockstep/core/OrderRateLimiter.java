@@ -78,7 +78,10 @@ final class OrderRateLimiter
         restore(account, nowNs, next(count(account, TEN_SECONDS, nowNs)), next(count(account, DAY, nowNs)));
     }
 
-    /** Saturates, because 25,000 orders per second overflow an int within a day. */
+    /**
+     * Increments a count, but not beyond Integer.MAX_VALUE: 25,000 orders per second would overflow an int within a
+     * day.
+     */
     private static int next(final int count)
     {
         return Integer.MAX_VALUE == count ? count : count + 1;

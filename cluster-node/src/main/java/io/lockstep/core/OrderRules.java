@@ -199,7 +199,8 @@ final class OrderRules
     /** Checks the price of an order that can trade now. Unlike a stop order, it must be inside the price band. */
     static RejectCode checkLimitPrice(final long price, final long priceTicks, final Instrument instrument)
     {
-        // The band never exceeds the instrument's price limits, so one comparison covers both.
+        // The price band lies within the instrument's minimum and maximum price, so a price inside the band needs no
+        // check against those limits.
         if (priceTicks >= instrument.lowestBandTicks() && priceTicks <= instrument.highestBandTicks() &&
             instrument.price(priceTicks) == price)
         {
@@ -298,7 +299,11 @@ final class OrderRules
         return notional + notional / 20 + (0 == notional % 20 ? 0 : 1);
     }
 
-    /** Returns the unshared hold of an untriggered stop by quantity. Placement has ruled out an overflow. */
+    /**
+     * Returns the hold that an untriggered stop order needs on its own, when it no longer shares a hold with its OCO
+     * partner. The order must have a base quantity. The result cannot overflow, because that was checked when the order
+     * was placed.
+     */
     static long fullHold(final Order order)
     {
         final Instrument instrument = order.instrument();

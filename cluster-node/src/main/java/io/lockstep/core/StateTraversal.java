@@ -157,7 +157,8 @@ final class StateTraversal
         for (final long listId : state.lists.ids())
         {
             final int orderCount = state.lists.contingencyType(state.lists.find(listId)).orderCount();
-            // Once the working order is gone, the first pending order is due and was visited above.
+            // If the working order is no longer open, it has filled. The list's first pending order is then due for
+            // activation, and the loop above has already visited it.
             final long from = listId + (Order.NONE == state.orders.open(listId) ? 2 : 1);
             for (long orderId = from; orderId < listId + orderCount; orderId++)
             {
@@ -181,7 +182,10 @@ final class StateTraversal
         }
     }
 
-    /** A restore closes the orders again in this sequence, which rebuilds the window and the per-account lists. */
+    /**
+     * Visits the closed orders that each account keeps, then those in the window of recently closed orders that all
+     * accounts share. A restore closes the orders again in this sequence, which rebuilds both structures.
+     */
     private void visitClosedOrders(final int[] accounts, final StateVisitor visitor)
     {
         final ClosedOrders closed = state.orders.closed();

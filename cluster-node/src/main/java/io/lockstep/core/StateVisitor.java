@@ -35,8 +35,9 @@ public interface StateVisitor
     void onOrder(Order order);
 
     /**
-     * Called for each retained closed order. Orders that accounts keep beyond the shared window come first, by account
-     * id, then those in the window. Both go from oldest to newest.
+     * Called for each retained closed order. The latest closed orders of all accounts are in one shared window, and
+     * each account may also keep a few older ones. These older orders come first, by account id, then the orders in the
+     * window. Both groups go from oldest to newest.
      */
     void onClosedOrder(OrderState order);
 
@@ -86,9 +87,10 @@ public interface StateVisitor
     void onOrderRates(long accountId, int perTenSeconds, int perDay, int inTenSeconds, int inDay);
 
     /**
-     * Called before {@link #onOrder} of a pending order. Pending orders come after all other open orders. The first
-     * pending order of each list whose working order has filled comes first, by instrument id and activation order,
-     * with {@code isDue} set. The others follow by order id.
+     * Called before {@link #onOrder} of a pending order. Pending orders come after all other open orders, in two
+     * groups. The first group has {@code isDue} set: it holds the first pending order of each list whose working order
+     * has filled, sorted by instrument id and activation order. The second group holds all other pending orders, sorted
+     * by order id.
      */
     void onPendingOrder(boolean isDue);
 

@@ -13,8 +13,8 @@ import io.lockstep.core.types.Side;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Validates trailing stops by the rules of other stop orders. An order without a stop price is validated with an
- * assumed one, at its trailing distance from the market price.
+ * Validates trailing stops by the rules of other stop orders. If an order has no stop price, validation assumes one:
+ * the price that is the order's trailing distance away from the market price.
  */
 final class TrailingStopRules
 {

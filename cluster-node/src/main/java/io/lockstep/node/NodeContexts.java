@@ -61,7 +61,10 @@ final class NodeContexts implements StorageContext
     private static final int PUBLICATION_TERM_LENGTH = 1024 * 1024;
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
     static final int MAX_SESSIONS = 100;
-    /** A replay fills three terms of 16 MiB. A quarter of the shared memory stays for live streams and sessions. */
+    /**
+     * The shared memory budgeted for each archive replay. A replay uses 48 MiB (three terms of 16 MiB), so a quarter
+     * of the shared memory remains for live streams and sessions.
+     */
     private static final long SHARED_BYTES_PER_REPLAY = 64L << 20;
     private static final int MIN_REPLAYS = 8;
     private static final int MAX_REPLAYS = 40;
@@ -210,7 +213,8 @@ final class NodeContexts implements StorageContext
             .maxConcurrentReplays(maxReplays(aeronDir.getAbsoluteFile().getParentFile().getTotalSpace()))
             .connectTimeoutNs(ARCHIVE_TIMEOUT_NS)
             .errorBufferLength(ERROR_BUFFER_LENGTH)
-            // Aeron stops a node whose recording is rejected for low space. Snapshots check the free space themselves.
+            // Disables the archive's check for low disk space, because Aeron stops the node when that check rejects a
+            // recording. Snapshots check the free space themselves.
             .lowStorageSpaceThreshold(0)
             .errorHandler(errorHandler);
     }
@@ -246,7 +250,8 @@ final class NodeContexts implements StorageContext
             .maxConcurrentSessions(MAX_SESSIONS)
             .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
             .leaderHeartbeatTimeoutNs(leaderTimeoutNs)
-            // Each election step may wait for a message that is resent only at these intervals.
+            // Short intervals speed up elections: each election step may wait for a message that is resent only once
+            // per heartbeat or status interval.
             .leaderHeartbeatIntervalNs(leaderTimeoutNs / 50)
             .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
             .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(20))

@@ -25,8 +25,9 @@ final class NodeProcess
         {
             System.setProperty(LOG_CONFIGURATION, "io/lockstep/node/logback.xml");
         }
-        // Register the barrier first, so that a signal always leads to the shutdown below. The barrier stays open and
-        // the process halts, because a JVM that exits on a signal cannot choose its exit code.
+        // Register the barrier first, so that a signal always leads to the shutdown below. The barrier is never closed,
+        // and the process ends with halt(), because a JVM that exits normally after a signal cannot choose its exit
+        // code.
         final AtomicBoolean isStopping = new AtomicBoolean();
         final ShutdownSignalBarrier barrier = new ShutdownSignalBarrier(() -> isStopping.set(true));
         final int exitCode = exitCode(args, barrier, isStopping);

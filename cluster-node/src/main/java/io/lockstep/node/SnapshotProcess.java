@@ -53,8 +53,9 @@ final class SnapshotProcess
     private static final int REPLAY_STREAM_ID = 510;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     /**
-     * The archive fsyncs each snapshot block before it records more of the log, so orders wait for it. Small blocks
-     * with pauses between them delay an order no more than another order would.
+     * A snapshot is written in blocks of this size. The archive fsyncs each block before it records more of the log, so
+     * orders wait for that fsync. With small blocks and pauses between them, a block delays an order no more than
+     * another order would.
      */
     private static final int BLOCK_BYTES = 64 * 1024;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -127,7 +128,10 @@ final class SnapshotProcess
         }
     }
 
-    /** Lowers the autogroup's priority: Linux divides processor time between sessions first, then within each. */
+    /**
+     * Lowers the priority of this process's session (its autogroup). Linux divides processor time between sessions
+     * first, so the process's own nice value counts only within its session.
+     */
     private static void yieldToOtherSessions()
     {
         final ByteBuffer niceness = StandardCharsets.US_ASCII.encode(Integer.toString(SnapshotJob.NICENESS));

@@ -17,10 +17,12 @@ import java.util.function.BooleanSupplier;
  * Delays a starting node until a peer is leader. A crashed leader may hold uncommitted log entries, and {@link
  * UncommittedLogTruncator} can truncate them only once the next leadership term has begun.
  * <p>
- * The node does not wait if too few peers are running to elect a leader, as after a power loss or on the first start.
+ * The node does not wait for a leader if too few peers are running to elect one, as after a power loss or on the first
+ * start.
  * <p>
- * The wait times out if the node would complete a majority, because a machine may be lost or two peers may be
- * partitioned. Any election among the peers has finished by then.
+ * The wait times out if this node and the peers that answer form a majority. The peers may never elect a leader on
+ * their own, because a machine is lost or two peers are partitioned. The timeout is long enough for any election among
+ * the peers to finish.
  */
 final class StartGate
 {
@@ -106,7 +108,10 @@ final class StartGate
         return others.size() - Collections.frequency(others, "") >= (others.size() + 1) / 2;
     }
 
-    /** A node without a log has lost the entries that it acknowledged, so its vote could elect a stale leader. */
+    /**
+     * Whether this node has a log. A node without one must not join after the timeout: it has lost the entries that it
+     * acknowledged, so its vote could elect a leader that lacks them.
+     */
     private static boolean hasLog(final NodeConfiguration configuration)
     {
         return RecordingLogFile.exists(configuration.dataDir().resolve(StorageContext.CLUSTER_FOLDER).toFile());

@@ -119,8 +119,8 @@ final class AccountIngress
     }
 
     /**
-     * Reports the withdrawal's current state and balance. For a repeated hold, the original ones could show released
-     * money as held.
+     * Replies to a withdrawal hold with the withdrawal's current state and the current balance. If a resent hold got
+     * the original reply, that reply could show money as held although it has since been released.
      */
     private void answerHold(final CommandOutcome outcome)
     {

@@ -5,9 +5,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Recent checkpoints of the event chain hash, which nodes compare to detect divergence. A checkpoint is taken after the
- * first command that ends in each block of 1,024 events, so all nodes choose the same events. The service thread
- * writes; any thread may read.
+ * Recent checkpoints of the event chain hash, which nodes compare to detect divergence. Events are counted in blocks of
+ * 1,024. A checkpoint is taken at the end of the first command whose last event lies in a new block, so all nodes
+ * choose the same events. The service thread writes; any thread may read.
  */
 public final class ChainHashHistory
 {

@@ -13,7 +13,10 @@ final class CommandContext
     int templateId;
     /** The log position after the command. */
     long logPosition;
-    /** Whether the command has an idempotency key, which marks a session shared by many users. */
+    /**
+     * Whether the command has an idempotency key. Such a command was forwarded over a session that many users share,
+     * such as a gateway's.
+     */
     boolean isForwarded;
     /** The command's result, filled in as the reply is built. */
     final Verdict verdict = new Verdict();

@@ -47,14 +47,15 @@ record CommandIdentity(Scope scope, int requestTimeOffset, int requestIdOffset)
         /** The same fields as {@link #ORDER}. */
         MONEY,
         /**
-         * All fields, including the correlation id: two distinct commands may otherwise match within one clock tick.
+         * All fields, including the correlation id. Without that id, two distinct commands sent within one tick of the
+         * client's clock could look identical.
          */
         CHANGE,
         /** The same fields as {@link #CHANGE}. */
         COMPLETION,
         /**
-         * All fields and the session id: these commands have no request time, and clients use overlapping correlation
-         * ids.
+         * All fields and the session id. These commands have no request time, and different clients may use the same
+         * correlation id.
          */
         ADMINISTRATION,
         /** Only the idempotency key. */

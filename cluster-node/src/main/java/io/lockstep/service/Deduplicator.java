@@ -110,8 +110,8 @@ final class Deduplicator
     }
 
     /**
-     * A duplicate with a later request time is still valid when the original's verdict expires, so it gets its own
-     * verdict.
+     * Also stores the reject under the duplicate's own fields. A duplicate may have a later request time than the
+     * original. It would then still be fresh enough to be applied after the original's verdict has expired.
      */
     private void rememberCopyOfReject()
     {
@@ -154,7 +154,8 @@ final class Deduplicator
         }
         if (Scope.ADMINISTRATION == scope)
         {
-            // A different command with this correlation id replaces the verdict, so clients may reuse their ids.
+            // The key identifies only the session and the correlation id, and the digest covers the fields. A different
+            // command with the same correlation id thus replaces the verdict, so clients may reuse correlation ids.
             ownKey = stir(stir(secret(), command.session.id()), command.correlationId);
             ownDigest = hash;
         }
@@ -206,7 +207,9 @@ final class Deduplicator
             }
             if (!isKeyed && Scope.CHANGE != identity.scope())
             {
-                // Released clients treat STALE_REQUEST as an unknown outcome, and any other result as a reject.
+                // The command succeeded, but its orders have been evicted and cannot be reported. Reply with
+                // STALE_REQUEST: existing clients treat that as an unknown outcome, and any other CommandResult as a
+                // reject.
                 first.code = RejectCode.STALE_REQUEST;
             }
         }
@@ -282,7 +285,8 @@ final class Deduplicator
     private void removeOldest(final VerdictLog log, final long nowNs)
     {
         log.removeOldest(nowNs, scratch);
-        // A request time in the future would make the account's next orders stale.
+        // Once a rejected order's verdict is gone, the core must reject a resend as stale. A request time in the future
+        // is not passed on, because it would make the account's next orders stale too.
         if (scratch.isNewOrder && scratch.isRejected() && scratch.requestTimeNs <= nowNs)
         {
             core.forgetRejectedOrder(scratch.accountId, scratch.requestTimeNs);

@@ -49,7 +49,8 @@ final class EventBatch
         this.sessionId = (long)sessionId << Integer.SIZE;
         this.target = target;
         restart(position);
-        // Start full, so that the writer checks whether the first event begins a new term or segment.
+        // The batch starts out as full. The writer then begins a new batch for the first event, and so checks whether
+        // that event begins a new term or segment.
         limitPosition = position;
     }
 
@@ -130,7 +131,8 @@ final class EventBatch
         if (position >= 0)
         {
             Invariants.require(position == committedPosition, "the stream position matches the events");
-            // Keep the limit, so that an event cannot cross into the next term unchecked.
+            // Unlike restart(), this leaves limitPosition unchanged. The writer must still begin a new batch at the end
+            // of the term, where it checks for a new term or segment.
             startPosition = position;
             claimedPosition = position;
         }

@@ -63,7 +63,7 @@ public final class EventFsyncWorker implements AutoCloseable
     }
 
     /**
-     * Starts a recording that the archive does not fsync. No other recording may start meanwhile. That holds during
+     * Starts a recording that the archive does not fsync. No other recording may start meanwhile. None does during
      * service start-up, because the consensus module waits for the service.
      *
      * @param begin starts the recording and returns once the archive has created it.

@@ -104,8 +104,9 @@ final class EventPublisher implements EventStreamState
     }
 
     /**
-     * Check that the log still has every command whose events were recorded. While the replay is behind the recording,
-     * only terms up to that of the last recorded event may begin. A later term means that commands were lost.
+     * Starts a leadership term, and checks that the log still has every command whose events were recorded. Until log
+     * replay has regenerated all recorded events, no term may begin that is later than the term of the last recorded
+     * event. Such a term would mean that the log has lost commands.
      */
     void onNewLeadershipTerm(final long leadershipTermId)
     {

@@ -49,7 +49,10 @@ final class EventRecording implements RecordedEventChannel
     private final EventFsyncWorker disk;
     private final EventBatch batch;
     private long endOfFile;
-    /** Never filled: it only serves to make Aeron rotate to the next term. */
+    /**
+     * A claim that is never written to. An attempt to claim more than the current term has left makes Aeron rotate to
+     * the next term.
+     */
     private final BufferClaim unused = new BufferClaim();
     private long publishedNs = System.nanoTime() - INTERVAL_NS;
 
@@ -137,7 +140,8 @@ final class EventRecording implements RecordedEventChannel
         }
         await(archive, "event stream is recorded",
             () -> CountersReader.NULL_COUNTER_ID != recordingCounter(archive));
-        // The counter appears before the recording exists. This request returns only once it does.
+        // The recording's counter appears before the archive has created the recording. This request returns only after
+        // the recording exists.
         archive.getRecordingPosition(RecordingPos.getRecordingId(counters, recordingCounter(archive)));
     }
 
@@ -274,8 +278,8 @@ final class EventRecording implements RecordedEventChannel
     }
 
     /**
-     * Returns the recorded position, or NULL_POSITION once the recording has stopped, because its counter may be
-     * reused.
+     * Returns the recorded position. Returns NULL_POSITION once the recording has stopped, because Aeron may then reuse
+     * the recording's counter for something else.
      */
     private long recorded()
     {

@@ -43,15 +43,16 @@ import java.util.List;
 /**
  * Turns events into execution reports and sends them.
  * <p>
- * The command's sender gets the reports for the command's order, and for other orders that it may trade for, with the
- * command's correlation id. Each such report is held back until the next one or the end of the command, because the
- * last one is flagged.
+ * The command's sender gets the reports for the command's order, and for other orders of accounts that it may trade
+ * for. These reports carry the command's correlation id. Each is held back until the next report or the end of the
+ * command, because the last report must be flagged as the last.
  * <p>
- * The account's other trader sessions get the reports without a correlation id, so that none misses an account sequence
- * number. So does the sender, if a timer caused the reports or a CommandResult answers its command.
+ * The account's other trader sessions get the reports without a correlation id, so that no session misses an account
+ * sequence number. The sender also gets them without a correlation id if the passing of time caused them, or if its
+ * command is answered by a CommandResult.
  * <p>
  * An order may close as FILLED with part of its hold unused. Its report has the execution type EXPIRED and the status
- * FILLED, because there is no type for "done".
+ * FILLED, because there is no execution type for "done".
  */
 final class ExecutionReportPublisher implements ExchangeEvents
 {
@@ -194,7 +195,8 @@ final class ExecutionReportPublisher implements ExchangeEvents
     public void onOrderAccepted(
         final Order order, final long accountSeq, final int holdAsset, final BalanceLeg after)
     {
-        // Only the first accepted order is the command's own. It may activate a pending order.
+        // Only the first accepted order is the one that the command placed. Later ones are pending orders that its
+        // trades have activated.
         if (NO_ORDER == commandOrderId && isNewOrder(command.templateId))
         {
             commandOrderId = order.orderId();
@@ -392,9 +394,9 @@ final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     /**
-     * Whether to skip a report when a gateway's backlog is nearly full. One order with very many fills must not close
-     * the session that all its users share. The order's next report has the cumulative quantity, and the events have
-     * every fill.
+     * Whether the held-back report may be dropped: a gateway's backlog is nearly full, and the next report is for the
+     * same order. Otherwise one order with very many fills could overflow the backlog and close the session that all
+     * the gateway's users share. The next report has the cumulative quantity, and the event stream has every fill.
      */
     private boolean isKeptBackDispensable(final Order next)
     {

@@ -177,7 +177,10 @@ final class IngressAdapter
             RejectCode.UNKNOWN_MESSAGE : decoded;
     }
 
-    /** Genesis is always the first event: attribution needs a feature level that only genesis can set. */
+    /**
+     * Applies a command that is not a duplicate. Its attribution event, if any, comes first. That event can never
+     * precede the genesis event, because attribution needs a feature level above 0, and the level is 0 until genesis.
+     */
     private void apply(final DirectBuffer buffer)
     {
         if (isAttributed)

@@ -1,8 +1,8 @@
 package io.lockstep.service;
 
 /**
- * A position in the log and the service's event stream at that position. A replica compares marks to verify that it
- * reached the same state.
+ * A position in the log, and the state of the service's event stream at that position. An offline replica compares its
+ * own checkpoint with the node's to verify that it reached the same state.
  *
  * @param logPosition the position after the last applied entry.
  * @param timeNs the cluster time of that entry.

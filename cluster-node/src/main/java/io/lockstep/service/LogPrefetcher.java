@@ -67,7 +67,8 @@ final class LogPrefetcher
         int at = offset;
         for (int i = 0; i < CommandPrefetcher.MAX_COMMANDS; i++)
         {
-            // Read the length only once. It may change at any time, and the checked value must be the used one.
+            // Read the length only once. Another thread may change it at any time, so a second read could return a
+            // value that has not been bounds-checked.
             final int length = LogFrameReader.frameLength(buffer, at);
             if (0 == length)
             {

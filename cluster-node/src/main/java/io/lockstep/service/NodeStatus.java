@@ -118,7 +118,10 @@ public final class NodeStatus
         this.mark = mark;
     }
 
-    /** The requested mark; null until the service has published it. */
+    /**
+     * Returns the log checkpoint that {@link #requestMark} asked for, at which a background snapshot is taken. Returns
+     * null until the service has published the checkpoint.
+     */
     public LogCheckpoint mark()
     {
         return mark;

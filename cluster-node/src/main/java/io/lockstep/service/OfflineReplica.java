@@ -12,9 +12,10 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * An offline replica of the service, used for background snapshots. It loads the previous snapshot, applies the
- * recorded log up to a mark, and writes the service and consensus module snapshots that Aeron Cluster would have taken
- * there. Events are computed but not written; the last one's hash must match the mark.
+ * An offline replica of the service, used for background snapshots. It loads the previous snapshot and applies the
+ * recorded log up to a {@link LogCheckpoint}. It then writes the service and consensus module snapshots that Aeron
+ * Cluster would have taken there. Events are computed but not written; the last event's hash must match the hash in the
+ * checkpoint.
  * <p>
  * Call {@link #loadConsensus}, {@link #start}, {@link #apply} and the write methods, in that order. Single-threaded.
  */
@@ -50,7 +51,10 @@ public final class OfflineReplica
         replayer.start(image);
     }
 
-    /** Applies the log up to the mark. The image must start at the previous snapshot's log position. */
+    /**
+     * Applies the log up to the snapshot's checkpoint, and verifies that the replica has the node's state there. The
+     * image must start at the previous snapshot's log position.
+     */
     public void apply(final Image image)
     {
         replayer.apply(image, mark.logPosition());

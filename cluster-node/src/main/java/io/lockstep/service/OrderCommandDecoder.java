@@ -169,7 +169,8 @@ final class OrderCommandDecoder
         newOrderList.wrap(buffer, body, header.blockLength(), header.version());
         placeList.accountId = newOrderList.accountId();
         placeList.instrumentId = newOrderList.instrumentId();
-        // The release that added this message knew only OCO, and nodes of both releases must reply identically.
+        // This message accepts only OCO lists. The release that added it knew no other type, and nodes of that release
+        // and of this one must reply identically.
         placeList.contingencyType =
             ContingencyType.OCO.code() == newOrderList.contingencyTypeRaw() ? ContingencyType.OCO : null;
         AsciiFields.get(buffer, body + NewOrderListDecoder.clientListIdEncodingOffset(), placeList.clientListId);

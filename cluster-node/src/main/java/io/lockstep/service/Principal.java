@@ -16,7 +16,10 @@ public final class Principal
     /** A principal without any rights. */
     public static final Principal NOBODY = new Principal("", 0, new long[0]);
 
-    /** Bounds the work of cancel-on-disconnect, which blocks all other sessions. */
+    /**
+     * The most accounts that a principal with cancel-on-disconnect may have. Commands of all other sessions wait while
+     * its orders are cancelled.
+     */
     private static final int MAX_ACCOUNTS_TO_CANCEL = 1_000;
 
     private final String id;
@@ -169,7 +172,8 @@ public final class Principal
     {
         for (int i = 0; i < accountRanges.length; i += 2)
         {
-            // A range in an old log may end at the highest long, so a loop up to its end would never stop.
+            // Count by distance: a range in an old log may end at Long.MAX_VALUE, where a loop over the ids would
+            // overflow and never stop.
             final long distance = accountRanges[i + 1] - accountRanges[i];
             for (long n = 0; n <= distance; n++)
             {

@@ -45,7 +45,10 @@ final class RecordedTailReader implements FragmentHandler
         this.idleStrategy = idleStrategy;
     }
 
-    /** Reads the tail of a recording, and truncates padding that replaced an uncommitted event. */
+    /**
+     * Reads the tail of a recording. If the recording ends with padding that Aeron wrote in place of an uncommitted
+     * event, that padding is truncated.
+     */
     RecordedTail read(final RecordingDescriptor recording)
     {
         final long stopPosition = recording.stopPosition();

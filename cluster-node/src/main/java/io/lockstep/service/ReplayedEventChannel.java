@@ -3,8 +3,8 @@ package io.lockstep.service;
 import io.lockstep.core.types.InvariantViolation;
 
 /**
- * The event stream of an offline replay that ends at a mark. The node has already recorded these events, so none is
- * written. The publisher only compares the last event's hash with the mark.
+ * The event stream of an offline replay that ends at a {@link LogCheckpoint}. The node has already recorded these
+ * events, so none is written. The publisher only compares the last event's hash with the hash in the checkpoint.
  */
 record ReplayedEventChannel(LogCheckpoint mark) implements RecordedEventChannel
 {

@@ -62,8 +62,9 @@ public final class ServiceCounters
     }
 
     /**
-     * Saves the chain hash at the first tick of each minute, for comparing nodes, which all apply the same ticks. The
-     * first tick after start-up is skipped, because it may fall in the middle of a minute.
+     * Saves the chain hash at the first timer tick of each minute. All nodes apply the same ticks, so monitoring can
+     * compare their saved hashes. The first tick after start-up is skipped, because it may fall in the middle of a
+     * minute.
      */
     void onTick(final long timestampNs, final long eventSeq, final long chainHash)
     {

@@ -49,7 +49,10 @@ public final class EventChain
         return next(previousHash, null, address, length);
     }
 
-    /** With a constant null array the JIT compiler knows that reads are off-heap, and need not reload heap fields. */
+    /**
+     * Off-heap callers pass a constant null array. After inlining, the JIT compiler then knows that the reads are
+     * off-heap, and need not reload heap fields.
+     */
     private static long next(final long previousHash, final byte[] array, final long start, final int length)
     {
         return 0 == length % Long.BYTES ? nextOfWords(previousHash, array, start, length) :
@@ -142,7 +145,10 @@ public final class EventChain
         return UnsafeApi.getLongUnaligned(array, address, false);
     }
 
-    /** Builds the last whole word of an odd-length event: its final bytes, then the start of the previous hash. */
+    /**
+     * For an event whose length is not a multiple of 8, builds the last whole word: the bytes just before the hash
+     * field, then the first bytes of the previous hash.
+     */
     private static long joint(final long word, final long previousHash, final int oddLength)
     {
         final int oddBits = oddLength * Byte.SIZE;

@@ -121,7 +121,8 @@ public final class BookPrefetcher
     {
         for (int i = 0; i < joiningCount; i++)
         {
-            // An open order's record supplies the sell bit. For a new order, record 0 leaves the side unchanged.
+            // The lowest bit of a side number means sell. For an open order, that bit comes from its record. A new
+            // order reads the all-zero record 0, so its announced side stays unchanged.
             final BookSide side = books.side(sides[i] | view.at(orders[joining[i]]).sideNumber() & 1);
             pages[i] = side.peekPage(priceTicks[i]);
             joined[i] = side.slotOf(priceTicks[i]);

@@ -28,7 +28,10 @@ public final class BookSide
     private PricePage lowest;
     private PricePage highest;
     private int pageCount;
-    /** NO_LEVEL for an empty side. The best key has no such sentinel, because every value is a possible price. */
+    /**
+     * The level with the best price, or NO_LEVEL if the side is empty. The field bestKey cannot mark an empty side,
+     * because each of its values is a possible price.
+     */
     private int bestLevel = NO_LEVEL;
     private long bestKey;
 
@@ -120,7 +123,10 @@ public final class BookSide
         return 0 == flip ? worseTicks(priceTicks) : betterTicks(priceTicks);
     }
 
-    /** Returns the existing level at a price. Its last order links back to the level, which ends an iteration. */
+    /**
+     * Returns the existing level at a price. The level's last order links back to the level, so a loop over its orders
+     * ends when it reaches the returned value.
+     */
     public int level(final long priceTicks)
     {
         final long key = priceTicks ^ flip;

@@ -39,7 +39,7 @@ public final class Books
         waiting[instrumentId] = new StopOrderBook(instrument, memory);
     }
 
-    /** An instrument's bids have an even number, and its asks the next one. */
+    /** Returns the number of a book side: twice the instrument id for bids, and one more for asks. */
     static int sideNumber(final int instrumentId, final Side side)
     {
         return instrumentId << 1 | side.ordinal();

@@ -32,7 +32,10 @@ public final class Order extends OffHeapRecord
     public static final int NONE = 0;
 
     static final int LENGTH = 128;
-    /** Orders and price levels begin with the same two links, so a level can be the sentinel of its own list. */
+    /**
+     * Orders and price levels begin with the same two links, so a level can be the sentinel node in the linked list of
+     * its orders.
+     */
     static final int NEXT = 0;
     static final int PREVIOUS = 4;
 
@@ -146,7 +149,10 @@ public final class Order extends OffHeapRecord
         return this;
     }
 
-    /** Attaches an extension record. The client order id must then be written again, because the link overwrites it. */
+    /**
+     * Attaches an extension record. The caller must then write the client order id again, because the reference to the
+     * extension record overwrites the id's second word.
+     */
     void addExtension(final int ref)
     {
         OrderExtension.put(memory, BookMemory.offset(ref), NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 0);
@@ -424,8 +430,8 @@ public final class Order extends OffHeapRecord
     }
 
     /**
-     * Returns the open quantity. For an order by quote quantity, the lots that its remaining amount buys at the last
-     * price.
+     * Returns the open quantity. For an order that is sized by a quote amount, returns the lots that its remaining
+     * amount buys at the price of its last fill.
      */
     public long leavesLots()
     {
@@ -511,7 +517,8 @@ public final class Order extends OffHeapRecord
     public void onFill(final long lots, final long quoteAmount, final long spentHold)
     {
         putLong(CUM_LOTS, cumLots() + lots);
-        // The same funds can trade repeatedly and overflow this sum. It is only reported, so it saturates.
+        // The same funds can trade repeatedly and overflow this sum. The sum appears only in reports, so it is safe to
+        // cap it at Long.MAX_VALUE.
         final long cumQuoteAmount = cumQuoteAmount();
         putLong(CUM_QUOTE_AMOUNT,
             quoteAmount > Long.MAX_VALUE - cumQuoteAmount ? Long.MAX_VALUE : cumQuoteAmount + quoteAmount);

@@ -7,7 +7,10 @@ package io.lockstep.core.book;
 public final class OrdersById
 {
     private final Order view;
-    /** The load factor stays at or below 0.5: a collision costs a cache miss, and a bucket only four bytes. */
+    /**
+     * The load factor stays at or below 0.5, because a collision costs a cache miss, whereas an extra bucket costs only
+     * four bytes.
+     */
     private int[] buckets = new int[16_384];
     private int size;
 

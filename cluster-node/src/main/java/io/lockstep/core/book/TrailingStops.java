@@ -10,9 +10,10 @@ import java.util.Arrays;
  * and a buy stop the lowest. Each triggers when the price retraces from that best price by the order's trailing
  * distance.
  * <p>
- * The cost of a trade does not grow with the number of orders. Orders are numbered as they start, so a newer order
- * never has a better best price than an older one, and each best price is stored once for all orders that share it.
- * Orders with the same distance queue by age, so only the head of each queue can trigger next.
+ * The cost of a trade does not grow with the number of orders. An older order has seen every price that a newer one has
+ * seen, so its best price is at least as good. Orders are therefore numbered as they start, and each best price is
+ * stored once for the range of numbers that share it. Orders with the same distance form a queue, oldest first, so only
+ * the head of each queue can trigger next.
  */
 final class TrailingStops
 {
@@ -26,7 +27,10 @@ final class TrailingStops
     private final OffHeapMemory records;
     private final Order order;
     private final Order neighbour;
-    /** Trailing distances in basis points, ascending. The next arrays have the head and tail of each one's queue. */
+    /**
+     * The trailing distances in use, in basis points, ascending. Each distance has a queue of orders; firsts and lasts
+     * hold its head and tail at the same index.
+     */
     private int[] distances = new int[4];
     private int[] firsts = new int[4];
     private int[] lasts = new int[4];

@@ -19,8 +19,8 @@ public final class MoneyCommand
     /** An administrator's reason for an adjustment. */
     public final RequestId note = new RequestId();
     /**
-     * Whether this may be a resend of a rejected command whose verdict was evicted. If so it is rejected as stale,
-     * unless its transfer id shows that it was applied.
+     * Whether this may be a resend of a rejected command whose stored result (verdict) was evicted. If so, the command
+     * is rejected as stale, unless its transfer id shows that it was already applied.
      */
     public boolean mayBeForgottenCopy;
 }

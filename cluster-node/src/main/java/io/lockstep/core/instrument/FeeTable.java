@@ -74,7 +74,8 @@ public final class FeeTable
     }
 
     /**
-     * Sets the rates of a group from 1, in one instrument or {@link #EVERYWHERE}. {@link #areRates} must allow them.
+     * Sets the rates of a fee group, for one instrument or {@link #EVERYWHERE}. The group id must be at least 1, and
+     * {@link #areRates} must accept the rates.
      */
     public void set(final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {

@@ -174,7 +174,10 @@ public final class ReferenceData
         return step > 0 && min > 0 && max >= min && min % step == 0 && max % step == 0;
     }
 
-    /** Returns tick × lot × 10^(quoteScale − priceScale − quantityScale), or 0 unless that is a positive whole long. */
+    /**
+     * Returns tick × lot × 10^(quoteScale − priceScale − quantityScale). Returns 0 if the result is not a positive
+     * whole number that fits in a long.
+     */
     private long quotePerTickLot(final InstrumentDefinition d)
     {
         final long product = Quantities.multiply(d.tickSize(), d.lotSize());

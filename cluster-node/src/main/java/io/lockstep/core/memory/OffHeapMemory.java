@@ -135,7 +135,10 @@ public final class OffHeapMemory
         UnsafeApi.copyMemory(address + from, target.address + to, bytes);
     }
 
-    /** Must not refer to its {@link OffHeapMemory}, which then would never be garbage collected. */
+    /**
+     * Frees the block for the Cleaner. It must not refer to its {@link OffHeapMemory}, because that object would then
+     * never be garbage collected.
+     */
     private static final class Allocation implements Runnable
     {
         private long start;

@@ -4,13 +4,15 @@ import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.memory.OffHeapRecord;
 
 /**
- * A Bloom filter over the client order ids in the window of closed orders, together with the heads of their hash
- * chains. Nearly every new order queries it, and nearly always misses.
+ * A Bloom filter over the client order ids in the window, which holds the most recently closed orders: see {@link
+ * ClosedOrders}. It also stores the heads of the ids' hash chains. Nearly every new order queries the filter, and
+ * nearly always misses.
  * <p>
  * Each group is one 64-byte cache line: four Bloom filter words and the heads of eight chains.
  * <p>
- * A Bloom filter cannot delete an id, so four filters rotate. New ids go to the newest. When that holds a third of the
- * window, the oldest filter is cleared and becomes the newest; the other three still cover the window.
+ * A Bloom filter cannot delete an id, so four filters are used in rotation. New ids go to the newest filter. When that
+ * filter holds a third of the window's ids, the oldest filter is cleared and becomes the newest. The other three
+ * filters together still cover the whole window.
  */
 final class ClosedOrderIdFilter
 {
@@ -37,7 +39,10 @@ final class ClosedOrderIdFilter
         leftInFilter = idsPerFilter;
     }
 
-    /** The group, the chain and the filter bits are all taken from this product. */
+    /**
+     * Scrambles an id's hash. Different bits of the result select the id's group, its hash chain and its Bloom filter
+     * bits.
+     */
     private static long spread(final int idHash)
     {
         return idHash * SPREAD;
@@ -82,14 +87,17 @@ final class ClosedOrderIdFilter
         }
     }
 
-    /** False means that the id is not in the window. True means that it probably is. */
+    /** Returns false if no recently closed order has this client order id. True means that one probably does. */
     boolean mightContain(final int idHash)
     {
         final long spread = spread(idHash);
         return group(spread).isInFilters(bitsOf(spread));
     }
 
-    /** Returns the head of the id's hash chain, or 0 when the id is not in the window. */
+    /**
+     * Returns the head of the id's hash chain, or 0 if the Bloom filter shows that no recently closed order has this
+     * id.
+     */
     int latest(final int idHash)
     {
         return mightContain(idHash) ? group.latest(chain(spread(idHash))) : 0;

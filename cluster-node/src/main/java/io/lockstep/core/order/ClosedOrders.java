@@ -14,8 +14,9 @@ import io.lockstep.core.ubs.UBSCore;
 /**
  * Retains recently closed orders, so that a resent command is deduplicated and gets its original answer.
  * <p>
- * A window, shared by all accounts, holds the latest closed orders. Each account also keeps its last few orders after
- * they leave the window. The package documentation has a diagram.
+ * The latest closed orders of all accounts are in one ring buffer, called the window. When an order is evicted from the
+ * window but is still one of its account's last few, it moves to the account's own short list of kept orders. The
+ * package documentation has a diagram.
  */
 public final class ClosedOrders
 {
@@ -105,7 +106,8 @@ public final class ClosedOrders
     private void count(final Account account)
     {
         account.addRecentOrders(1);
-        // An account above the minimum has no kept orders. Testing that first avoids its record's second cache line.
+        // An account keeps older orders only while it has too few in the shared window. The count in the window is
+        // tested first, which usually avoids reading the second cache line of the account's record.
         if (account.recentOrderCount() <= ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT &&
             account.keptOrderCount() > 0 &&
             account.recentOrderCount() + account.keptOrderCount() > ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT)
@@ -138,7 +140,10 @@ public final class ClosedOrders
         size--;
     }
 
-    /** Copies an order that leaves the window to its account's list of kept orders. */
+    /**
+     * Appends a copy of an order to its account's list of kept orders. Called when the order is evicted from the shared
+     * window of closed orders, but is still one of the account's last few.
+     */
     private void keep(final Order oldest, final Account account)
     {
         final int keptCount = account.keptOrderCount();
@@ -182,7 +187,10 @@ public final class ClosedOrders
         return findKept(accountIndex, id);
     }
 
-    /** Returns the account's latest kept order with this client order id, or null. Does not search the window. */
+    /**
+     * Searches only the closed orders that the account has kept after their eviction from the shared window. Returns
+     * the latest one with this client order id, or null.
+     */
     private Order findKept(final int accountIndex, final RequestId id)
     {
         final Account account = ubs.accountAt(accountIndex);
@@ -233,8 +241,9 @@ public final class ClosedOrders
     }
 
     /**
-     * Validates a hash chain link and returns it, or NONE. Evicted orders are never unlinked, so a chain ends at a link
-     * to a younger order: the ring has overwritten that position.
+     * Returns the ring position that a hash chain link points to, or NONE if the chain ends here. Evicted orders are
+     * never unlinked, so a link may be stale. A valid link leads to an older order that is still retained; a link to a
+     * younger order means that the ring has overwritten that position.
      */
     private int inWindow(final int position, final int ageBefore)
     {
@@ -242,7 +251,8 @@ public final class ClosedOrders
     }
 
     /**
-     * Returns an order that the account keeps beyond the window, valid until the next call.
+     * Returns a closed order that the account has kept after its eviction from the shared window. The flyweight is
+     * valid until the next call.
      *
      * @param number 0 for the oldest; below {@link Account#keptOrderCount}.
      */
@@ -262,7 +272,8 @@ public final class ClosedOrders
     }
 
     /**
-     * Returns an order in the window, valid until the next call.
+     * Returns one of the recently closed orders in the window that all accounts share. The flyweight is valid until the
+     * next call.
      *
      * @param number 0 for the oldest; below {@link #windowCount}.
      */
@@ -271,7 +282,7 @@ public final class ClosedOrders
         return ring.at(next - size + number & MASK);
     }
 
-    /** Returns the maximum bytes used by the orders in the window. */
+    /** Returns an upper bound on the bytes that the recently closed orders use in the ring buffer. */
     public long recordBytes()
     {
         return size * ClosedOrderRing.RECORD_BYTES;

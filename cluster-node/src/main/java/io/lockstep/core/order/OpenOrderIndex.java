@@ -10,11 +10,13 @@ import org.agrona.collections.Long2LongCounterMap;
 /**
  * Finds an account's open orders by client order id, and counts them per instrument.
  * <p>
- * The two tables cost two cache misses when an order opens and two when it closes. A client with increasing ids that
- * cancels by order id seldom needs them. So an account is indexed lazily, from its first look-up until its last open
- * order closes. Results are the same either way.
+ * Maintaining these two hash tables costs two cache misses when an order opens and two when it closes. A client seldom
+ * needs the tables if its client order ids increase and it cancels by order id. An account is therefore indexed lazily,
+ * from its first look-up until its last open order closes. Results are the same whether or not the account was indexed
+ * before.
  * <p>
- * The count is needed near an instrument's open order limit, and for planning fills with self-trade prevention.
+ * The count is needed when an account nears an instrument's open order limit, and for planning fills with self-trade
+ * prevention.
  */
 final class OpenOrderIndex
 {

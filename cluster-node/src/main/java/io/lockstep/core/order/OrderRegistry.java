@@ -74,7 +74,8 @@ public final class OrderRegistry
     /** Whether the account has at least {@code limit} open orders in the instrument. */
     public boolean hasOpen(final Account account, final int instrumentId, final int limit)
     {
-        // Most accounts are below the limit even over all instruments, which spares the second look-up.
+        // Most accounts are below the limit even when all instruments are counted together. For them, the
+        // per-instrument count need not be looked up.
         return account.openOrderCount() >= limit && index.count(account, instrumentId) >= limit;
     }
 
@@ -193,8 +194,8 @@ public final class OrderRegistry
     }
 
     /**
-     * Moves an order to the closed orders, evicting the oldest one when the window is full. The order's own record
-     * stays valid until {@link #discard}.
+     * Moves an order to the closed orders. If their shared ring buffer is full, the oldest one is evicted. The order's
+     * own record stays valid until {@link #discard}.
      *
      * @param status FILLED, CANCELED or EXPIRED.
      */

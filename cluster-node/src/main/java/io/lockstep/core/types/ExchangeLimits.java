@@ -18,8 +18,8 @@ public final class ExchangeLimits
     /** Size of the window of closed orders that are retained for deduplication, shared by all accounts. */
     public static final int MAX_CLOSED_ORDERS = 262_144;
     /**
-     * Closed orders retained per account, however many other orders close. A client that reconnects late can thus still
-     * resend its last commands.
+     * The number of its latest closed orders that each account retains, however many orders of other accounts close. A
+     * client that reconnects late can thus still resend its last commands.
      */
     public static final int MIN_CLOSED_ORDERS_PER_ACCOUNT = 8;
     /** Maximum number of money commands retained for deduplication. */
@@ -41,8 +41,9 @@ public final class ExchangeLimits
     /** A request time may be at most this far ahead of cluster time. */
     public static final long MAX_REQUEST_TIME_AHEAD_NS = 60L * 1_000_000_000L;
     /**
-     * Maximum age of a money command's request time. It is the retention time less the allowed clock lead, so a resend
-     * is rejected as stale before its transfer id is evicted.
+     * Maximum age of a money command's request time. It is the retention time minus {@link #MAX_REQUEST_TIME_AHEAD_NS}.
+     * Even if the client's clock is ahead, a resend is thus too old to be accepted by the time that its transfer id is
+     * evicted.
      */
     public static final long MAX_REQUEST_AGE_NS = TRANSFER_MEMORY_NS - MAX_REQUEST_TIME_AHEAD_NS;
     /** Highest id. JSON clients read numbers as doubles, which are exact below 2^53. */

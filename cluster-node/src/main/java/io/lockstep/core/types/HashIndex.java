@@ -51,7 +51,10 @@ public final class HashIndex
         return slots[home(hash)];
     }
 
-    /** Uses only the half of the hash that a slot stores, so rehashing need not read the keys. */
+    /**
+     * Returns the slot at which probing starts. It uses only the upper half of the hash, which the slot stores, so
+     * rehashing need not read the keys.
+     */
     private int home(final long hash)
     {
         return (int)(hash >>> 32) & mask;

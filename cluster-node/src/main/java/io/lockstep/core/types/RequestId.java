@@ -93,8 +93,9 @@ public final class RequestId
     }
 
     /**
-     * Returns the upper half of a valid id's sort key, a number of two non-negative longs. The key grows when a client
-     * counts its ids up, and a longer id has the greater key. All ids of more than 16 characters have the key 0.
+     * Returns the upper half of a valid id's sort key. The key is a 128-bit number, held in two non-negative longs. It
+     * grows when a client counts its ids up, and a longer id has a greater key than a shorter one. All ids of more than
+     * 16 characters have the key 0.
      */
     public long orderHigh()
     {

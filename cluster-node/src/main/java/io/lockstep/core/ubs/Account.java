@@ -151,8 +151,8 @@ public final class Account extends OffHeapRecord
     }
 
     /**
-     * Returns the latest request time among the account's evicted orders, NULL_VALUE for none. An unknown order that is
-     * not newer may be a resend of one of them.
+     * Returns the latest request time among the account's evicted orders, NULL_VALUE for none. A new order whose
+     * request time is not later than this may be a resend of an evicted order.
      */
     public long forgottenRequestTimeNs()
     {
@@ -235,13 +235,19 @@ public final class Account extends OffHeapRecord
         putInt(RECENT_ORDER_COUNT, recentOrderCount() + change);
     }
 
-    /** Returns the oldest closed order that the account keeps beyond the shared window, or 0. */
+    /**
+     * Returns the oldest closed order that the account has kept after its eviction from the shared window of recently
+     * closed orders, or 0.
+     */
     public int firstKeptOrder()
     {
         return getInt(FIRST_KEPT_ORDER);
     }
 
-    /** Returns the number of closed orders that the account keeps beyond the shared window. */
+    /**
+     * Returns how many closed orders the account has kept after their eviction from the shared window of recently
+     * closed orders.
+     */
     public int keptOrderCount()
     {
         return getInt(KEPT_ORDER_COUNT);
@@ -267,7 +273,12 @@ public final class Account extends OffHeapRecord
         putInt(orderRate(span), limit);
     }
 
-    /** Returns the number of orders placed in a span's current window, which has this number. */
+    /**
+     * Returns the number of orders placed in one rate limit window, or 0 if the stored count belongs to another window.
+     *
+     * @param span 0 for ten seconds, 1 for one day.
+     * @param number the window's number: cluster time divided by the length of the span.
+     */
     public int orderCount(final int span, final int number)
     {
         return number == getInt(orderRate(span) + SPAN) ? getInt(orderRate(span) + ORDERS_IN_SPAN) : 0;

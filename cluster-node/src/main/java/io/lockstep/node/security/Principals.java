@@ -52,8 +52,8 @@ public final class Principals
     }
 
     /**
-     * Reads the principals file, which only its owner may be able to read. It holds the Java properties {@code
-     * principal.<id>.roles}, {@code .accounts} (for traders) and {@code .secret} (32 bytes in base64).
+     * Reads the principals file, which must not be readable by anyone but its owner. It holds the Java properties
+     * {@code principal.<id>.roles}, {@code .accounts} (for traders) and {@code .secret} (32 bytes in base64).
      *
      * @throws SettingsException if the file is invalid. The message never contains a secret.
      */
@@ -115,7 +115,7 @@ public final class Principals
         final byte[] secretBytes = SECRET.parse(secret.value());
         if (null == secretBytes)
         {
-            // Not the rule's own message, which would reveal the secret.
+            // Rule.read is not used here, because its error message would quote the secret.
             throw secret.error("must be " + SECRET_WORDING);
         }
         final PropertiesText.Entry accounts = fields.get("accounts");

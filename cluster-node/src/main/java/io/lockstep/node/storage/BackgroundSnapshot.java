@@ -32,8 +32,9 @@ public final class BackgroundSnapshot implements AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundSnapshot.class);
     private static final long MARK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /**
-     * Starts the process at low priority: commands come first, but a busy machine does not starve the snapshot. With
-     * setsid, if it is installed, the priority also applies relative to other nodes on the machine.
+     * A shell command that starts the process at low priority: the node's work comes first, but a busy machine does not
+     * starve the snapshot. If setsid is installed, the process gets its own session, so that it can also yield to other
+     * nodes on the machine.
      */
     private static final String AT_LOW_PRIORITY =
         "exec $(command -v setsid) nice -n " + SnapshotJob.NICENESS + " \"$@\"";
@@ -110,7 +111,8 @@ public final class BackgroundSnapshot implements AutoCloseable
             {
                 LOG.warn("background snapshot failed: {}", ex.getMessage());
                 status.onSnapshotFailed();
-                // A cluster-wide snapshot would run out of disk space too.
+                // If the snapshot could not be written to disk, do not fall back to a cluster-wide snapshot, which
+                // would run out of disk space too.
                 if (!(ex instanceof SnapshotFailedException))
                 {
                     onFailure.run();

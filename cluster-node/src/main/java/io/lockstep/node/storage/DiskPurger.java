@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * Frees disk space in the background. It deletes snapshots older than the two newest, {@linkplain EventPurger expired
- * events}, and the log before both those snapshots and the slowest member's last known position. A member that was
- * offline can therefore still catch up.
+ * events}, and old log segments. The log is kept from the older of the two retained snapshots, or from the slowest
+ * member's last known position if that is earlier. A member that was offline can therefore still catch up.
  */
 public final class DiskPurger implements AutoCloseable
 {

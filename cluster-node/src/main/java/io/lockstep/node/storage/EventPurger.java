@@ -105,7 +105,7 @@ public final class EventPurger
         }
     }
 
-    /** Also true for a missing file. */
+    /** Whether the segment file was last modified before the retention period began. Also true for a missing file. */
     private boolean isOld(final long recordingId, final long position)
     {
         final File file = new File(archiveDir, SegmentFiles.name(recordingId, position));

@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
 
 /**
  * Copies the latest snapshot, the log and the recorded events from another node into an empty data directory. Backups
- * use it, and so does an empty node, which cannot replay a log whose start its peers have purged.
+ * use this class. So does a node that starts without data: it cannot replay the log from the beginning, because its
+ * peers may have purged that part.
  */
 public final class NodeRebuilder implements ClusterBackupEventsListener
 {

@@ -35,7 +35,8 @@ public record SnapshotJob(
     LogCheckpoint mark)
 {
     /**
-     * Prefix of a line of the process's output with a recording id: the consensus module's first, then the service's.
+     * The process prints each recording id on a line with this prefix: first that of the consensus module's snapshot,
+     * then that of the service's.
      */
     public static final String RECORDING = "recording ";
 
@@ -45,7 +46,7 @@ public record SnapshotJob(
     /** The nice value of the process. */
     public static final int NICENESS = 10;
 
-    /** Creates the job that replays from the node's latest snapshot to the mark. */
+    /** Creates the job that loads the node's latest snapshot and replays the log up to the checkpoint {@code mark}. */
     public static SnapshotJob of(
         final String aeronDirectoryName, final Path principalsFile, final File clusterDir, final LogCheckpoint mark)
     {

@@ -9,8 +9,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Requests a snapshot when the latest one is too old or the operator asks for one. It runs on every node. For
- * cluster-wide snapshots only the leader requests them; a new leader knows the latest one's age and does not repeat it.
+ * Requests a snapshot when the latest one is too old or the operator asks for one. It runs on every node, but only the
+ * leader requests cluster-wide snapshots. A new leader knows the age of the latest snapshot, so a change of leader
+ * causes no extra snapshot.
  */
 public final class SnapshotScheduler implements AutoCloseable
 {
@@ -64,7 +65,10 @@ public final class SnapshotScheduler implements AutoCloseable
         }
     }
 
-    /** Returns false once closed, because the counters that this reads are then unmapped. */
+    /**
+     * Requests a snapshot if one is due or wanted. After {@link #close} it only returns false, because the Aeron
+     * counters that it would read may be unmapped.
+     */
     synchronized boolean poll(final long nowNs)
     {
         if (isClosed)

@@ -7,8 +7,9 @@ import static org.agrona.UnsafeApi.putLong;
 /**
  * Packs adjacent event fields into 64-bit words, because the chain hash reads those words right afterwards.
  * <p>
- * Store forwarding lets the processor serve a load from a store of the same word, but not from several smaller stores.
- * The load would then stall on a cache miss, because a new event's cache line comes from memory.
+ * The processor can forward one 64-bit store directly to a load of the same word (store forwarding). It cannot do so if
+ * the word was written by several smaller stores. The load would then stall on a cache miss, because a new event's
+ * cache line comes from memory.
  */
 public final class EventWordPacker
 {

@@ -30,7 +30,10 @@ public final class Verdict
     public int orderCount;
     public int affectedOrders;
     public boolean isDuplicate;
-    /** Whether the command places an order and is identified by its own request time. */
+    /**
+     * Whether the command places an order and is deduplicated by its own fields, including its request time, instead of
+     * by an idempotency key.
+     */
     public boolean isNewOrder;
 
     /** Resets the result to success, which holds unless the reply sets a reject code. */

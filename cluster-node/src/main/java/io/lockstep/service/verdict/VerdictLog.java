@@ -32,7 +32,9 @@ public final class VerdictLog
     /** Allocated on the first verdict, because many logs stay empty. */
     private OffHeapMemory records;
     private OffHeapMemory buckets;
-    /** Positions start at 1, so that an empty bucket (0) points before the head. */
+    /**
+     * Positions start at 1. An empty bucket holds 0, which is always below the head and so reads as the end of a chain.
+     */
     private long head = 1;
     private long tail = 1;
     private long oldestClusterTimeNs = Long.MAX_VALUE;
@@ -122,7 +124,8 @@ public final class VerdictLog
         read(0, removed);
         if (!hasExpired(nowNs))
         {
-            // A request time in the future must not make later requests stale.
+            // Requests up to the evicted request time are rejected as stale. Cap that time at the present, so that a
+            // request time in the future cannot block later requests.
             evictedRequestTimeNs = Math.max(evictedRequestTimeNs, Math.min(removed.requestTimeNs, nowNs));
             evictedClusterTimeNs = removed.clusterTimeNs;
         }
@@ -130,7 +133,10 @@ public final class VerdictLog
         oldestClusterTimeNs = head == tail ? Long.MAX_VALUE : records.getLong(offset(head) + CLUSTER_TIME_NS);
     }
 
-    /** Whether the verdict for this request time may have been evicted early because the log was full. */
+    /**
+     * Whether the verdict of a command with this request time may have been evicted before it expired, because this log
+     * was full.
+     */
     public boolean mayHaveEvicted(final long requestTimeNs, final long nowNs)
     {
         return requestTimeNs <= evictedRequestTimeNs && evictedClusterTimeNs >= nowNs - retentionNs;

@@ -16,14 +16,19 @@ public final class VerdictStore
     public static final int FEATURE_LEVEL = 5;
     /** The number of verdicts that each log holds. */
     static final int CAPACITY = 1 << 19;
-    /** Exceeds the sum of the gateway's maximum recvWindow and its reply timeout. */
+    /**
+     * How long verdicts are retained. It exceeds the gateway's maximum recvWindow plus its reply timeout, so a verdict
+     * outlives every resend of its request.
+     */
     public static final long RETENTION_NS = TimeUnit.MINUTES.toNanos(3);
 
     /** Verdicts of commands that are identified by their own fields. */
     public final VerdictLog commands;
     /** Verdicts of commands that have an idempotency key. */
     public final VerdictLog requests;
-    /** Verdicts of rejected money commands. The core retains applied ones for the same time. */
+    /**
+     * Verdicts of rejected money commands. They are retained for as long as the core retains applied money commands.
+     */
     public final VerdictLog moneyRejects;
 
     public VerdictStore()

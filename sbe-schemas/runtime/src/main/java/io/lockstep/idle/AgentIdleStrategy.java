@@ -14,7 +14,10 @@ import java.util.function.LongSupplier;
 public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
 {
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    /** Less than a receiver window of messages, so that flow control sees progress before the sender stalls. */
+    /**
+     * By default, an agent wakes all threads of the group after this many messages. That is fewer than fit in Aeron's
+     * receiver window, so flow control sees progress before the sender stalls.
+     */
     private static final int BROADCAST_WORK_COUNT = 64;
 
     private final WakeupGroup group;

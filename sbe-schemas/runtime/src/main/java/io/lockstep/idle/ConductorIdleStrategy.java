@@ -7,9 +7,15 @@ import java.util.concurrent.TimeUnit;
 /** Parks a thread that handles only control traffic: an Aeron client's conductor, or the driver's executor. */
 final class ConductorIdleStrategy extends Sleeper implements IdleStrategy
 {
-    /** Aeron's default. It matters only when the media driver runs in another process. */
+    /**
+     * The sleep time while the group polls, equal to Aeron's default. It matters only when the media driver runs in
+     * another process and so cannot wake this thread.
+     */
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(16);
-    /** Keep-alives are due twice a second, and closing a client waits for the current sleep to end. */
+    /**
+     * The longest sleep. It is short because a client must send a keep-alive twice a second, and because closing a
+     * client waits for the current sleep to end.
+     */
     private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final WakeupGroup group;
@@ -27,7 +33,8 @@ final class ConductorIdleStrategy extends Sleeper implements IdleStrategy
             idle();
             return;
         }
-        // The driver waits for the executor's result, and a slow DNS lookup can outlast the polling period.
+        // Wake the driver, which may be waiting for its executor's result. After a slow DNS lookup the driver may
+        // already have stopped polling.
         group.wakeDriver();
         if (group.isPolling())
         {

@@ -12,7 +12,10 @@ final class DriverIdleStrategy implements IdleStrategy
     /** Polling continues this long after its last trigger, which covers the gaps between the steps of a handshake. */
     private static final long POLLING_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** Half of the smallest publication window, so a back-pressured publisher is woken before its window is empty. */
+    /**
+     * The driver wakes all agents after it has moved this many bytes. That is half of the smallest publication window,
+     * so a back-pressured publisher is woken before the driver runs out of data to send.
+     */
     private static final int BROADCAST_BYTES = 16 * 1024;
 
     private final WakeupGroup group;

@@ -37,7 +37,10 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
         readiness.watch(group.driver(), receiveDatagramChannel());
     }
 
-    /** A follower that had to catch up receives the log through a destination's socket from then on. */
+    /**
+     * Registers a destination's socket with the driver's selector too. A follower that had to catch up receives the log
+     * through such a socket from then on.
+     */
     @Override
     public int addDestination(final ReceiveDestinationTransport transport)
     {

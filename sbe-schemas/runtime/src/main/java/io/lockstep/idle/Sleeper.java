@@ -35,7 +35,8 @@ public class Sleeper
             thread = current;
         }
         block(state.compareAndSet(AWAKE, ASLEEP) ? timeoutNs : 0);
-        // An atomic swap, not a plain store, so that the next poll sees the work of a signal that this discards.
+        // This swap may discard a signal. Unlike a plain store, it makes the signalling thread's earlier writes
+        // visible, so the next poll sees the work that the signal announced.
         state.getAndSet(AWAKE);
     }
 

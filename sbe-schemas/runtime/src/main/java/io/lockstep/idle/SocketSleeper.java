@@ -112,7 +112,8 @@ final class SocketSleeper extends Sleeper
                 }
                 catch (final IOException ex)
                 {
-                    // An interrupted caller closes the pipe, which then stays claimed.
+                    // Java closes the pipe if the calling thread is interrupted. The pipe stays claimed, so that no
+                    // caller uses it again.
                     break;
                 }
             }

@@ -19,16 +19,19 @@ import java.util.function.IntPredicate;
  * A media driver and the threads of this process that use it. They block when idle, and wake each other for every
  * message.
  * <p>
- * Aeron's control paths have steps that nothing signals, so the group polls while one may be running and shortly after:
- * following a client command, at the start and end of a stream, during loss recovery, and on request. It also polls
- * while the driver has a non-member client, because another process cannot signal. Such a client's first command waits
- * for one sleep to end.
+ * Some steps of Aeron's control protocols wake no thread. The group therefore polls while such steps may be running,
+ * and for a short time afterwards: following a client command, at the start and end of a stream, during loss recovery,
+ * and on request. It also polls while the driver has a client that is not a member of the group, because another
+ * process cannot wake the driver. Such a client's first command waits until the driver's current sleep ends.
  * <p>
  * Thread safe.
  */
 public final class WakeupGroup
 {
-    /** Half of Aeron's heartbeat interval, and half of the cycle time threshold that its counters report. */
+    /**
+     * The default limit on a thread's sleep. It is half of Aeron's heartbeat interval, and half of the duty cycle time
+     * above which Aeron's counters report a stall.
+     */
     public static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final Map<File, WakeupGroup> RUNNING = new ConcurrentHashMap<>();
@@ -50,7 +53,10 @@ public final class WakeupGroup
         this(MAX_SLEEP_NS);
     }
 
-    /** {@code maxSleepNs} bounds the delay of timers. Messages wake their consumer and never wait for it. */
+    /**
+     * @param maxSleepNs the longest sleep of a thread, and so the longest delay of a timer. It does not delay messages,
+     *     because they wake their consumer.
+     */
     public WakeupGroup(final long maxSleepNs)
     {
         this.maxSleepNs = maxSleepNs;
@@ -135,7 +141,8 @@ public final class WakeupGroup
         final Aeron aeron = Aeron.connect(context.idleStrategy(conductor));
         conductors.add(conductor);
         addMember(aeron);
-        // A closed client's counter outlives it by up to a second. The group polls until then.
+        // The driver keeps a closed client's heartbeat counter for up to a second. That counter looks like a non-member
+        // client, so the group polls until it is gone.
         aeron.addCloseHandler(() ->
         {
             conductors.remove(conductor);
@@ -146,7 +153,10 @@ public final class WakeupGroup
         return aeron;
     }
 
-    /** Declares that a client's threads wake the consumer of every message they publish, so it needs no polling. */
+    /**
+     * Makes a client a member of the group. Its threads must wake the consumer of every message that they publish, so
+     * the group need not poll on the client's behalf.
+     */
     public void addMember(final Aeron client)
     {
         memberIds.add(client.clientId());
