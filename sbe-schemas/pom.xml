@@ -56,7 +56,10 @@
             <goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/generated-sources/sbe</outputDirectory>
-              <resources><resource><directory>${project.build.directory}/sbe-output</directory></resource></resources>
+              <!-- Only a filtering copy compares contents. No codec contains the delimiter. -->
+              <useDefaultDelimiters>false</useDefaultDelimiters>
+              <delimiters><delimiter>%%%</delimiter></delimiters>
+              <resources><resource><directory>${project.build.directory}/sbe-output</directory><filtering>true</filtering></resource></resources>
             </configuration>
           </execution>
         </executions>

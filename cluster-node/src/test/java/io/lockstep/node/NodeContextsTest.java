@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.Properties;
 
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class NodeContextsTest
