@@ -19,7 +19,7 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 
 /**
- * Validates and encodes administrative commands into the next slot of the {@link RequestTracker}. Every field is
+ * Validates and encodes administrative commands into the next slot of the {@link Conversation}. Every field is
  * written, so slots can be reused. Each method returns the encoded length, including the message header.
  * Allocation-free, not thread-safe.
  */
@@ -40,9 +40,9 @@ final class AdminEncoder
     private final SetOrderRatesEncoder setOrderRates = new SetOrderRatesEncoder();
     private final StateHashRequestEncoder stateHashRequest = new StateHashRequestEncoder();
     private final SettlementAckEncoder settlementAck = new SettlementAckEncoder();
-    private final RequestTracker target;
+    private final Conversation target;
 
-    AdminEncoder(final RequestTracker target)
+    AdminEncoder(final Conversation target)
     {
         this.target = target;
     }

@@ -42,19 +42,19 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     private static final long CONNECT_POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final Context context;
-    private final RequestTracker tracker;
+    private final Conversation tracker;
     private final ClusterTransport transport;
     private boolean isClosed;
 
     ExchangeClient(
         final Context context, final Function<ClusterTransport.Receiver, ? extends ClusterTransport> transports)
     {
-        this(context, new RequestTracker(context.validate()), transports);
+        this(context, new Conversation(context.validate()), transports);
     }
 
     private ExchangeClient(
         final Context context,
-        final RequestTracker tracker,
+        final Conversation tracker,
         final Function<ClusterTransport.Receiver, ? extends ClusterTransport> transports)
     {
         super(tracker, context.epochNanoClock);

@@ -59,13 +59,13 @@ public abstract class ExchangeCommands
     /** The account id that selects the exchange-wide limits in {@link #setOrderRates}. */
     public static final long ALL_ACCOUNTS = 0;
 
-    private final RequestTracker tracker;
+    private final Conversation tracker;
     private final EpochNanoClock epochNanoClock;
     private final OrderEncoder orders;
     private final MoneyEncoder money;
     private final AdminEncoder admin;
 
-    ExchangeCommands(final RequestTracker tracker, final EpochNanoClock epochNanoClock)
+    ExchangeCommands(final Conversation tracker, final EpochNanoClock epochNanoClock)
     {
         this.tracker = tracker;
         this.epochNanoClock = epochNanoClock;
@@ -357,7 +357,7 @@ public abstract class ExchangeCommands
         return tracker.sendExclusive(
             CancelAllAfterEncoder.TEMPLATE_ID,
             orders.cancelAllAfter(requestTimeNs(), accountId, instrumentId, countdownNs),
-            RequestTracker.countdownsOf(accountId));
+            Conversation.countdownsOf(accountId));
     }
 
     /**
@@ -642,7 +642,7 @@ public abstract class ExchangeCommands
     {
         return tracker.sendExclusive(
             SetInstrumentStatusEncoder.TEMPLATE_ID, admin.setInstrumentStatus(instrumentId, status),
-            RequestTracker.ADMINISTRATION);
+            Conversation.ADMINISTRATION);
     }
 
     /**
@@ -654,7 +654,7 @@ public abstract class ExchangeCommands
     public final long haltTrading()
     {
         return tracker.sendExclusive(
-            HaltTradingEncoder.TEMPLATE_ID, admin.haltTrading(), RequestTracker.ADMINISTRATION);
+            HaltTradingEncoder.TEMPLATE_ID, admin.haltTrading(), Conversation.ADMINISTRATION);
     }
 
     /**
@@ -665,7 +665,7 @@ public abstract class ExchangeCommands
     public final long setFees(final FeesRequest request)
     {
         return tracker.sendExclusive(
-            SetFeesEncoder.TEMPLATE_ID, admin.setFees(request), RequestTracker.ADMINISTRATION);
+            SetFeesEncoder.TEMPLATE_ID, admin.setFees(request), Conversation.ADMINISTRATION);
     }
 
     /**
@@ -680,7 +680,7 @@ public abstract class ExchangeCommands
     {
         return tracker.sendExclusive(
             SetOrderRatesEncoder.TEMPLATE_ID, admin.setOrderRates(accountId, ordersPer10Seconds, ordersPerDay),
-            RequestTracker.ADMINISTRATION);
+            Conversation.ADMINISTRATION);
     }
 
     /**

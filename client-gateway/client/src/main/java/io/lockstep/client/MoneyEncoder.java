@@ -11,7 +11,7 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 
 /**
- * Validates and encodes money commands into the next slot of the {@link RequestTracker}. Every field is written, so
+ * Validates and encodes money commands into the next slot of the {@link Conversation}. Every field is written, so
  * slots can be reused. Each method returns the encoded length, including the message header. Allocation-free, not
  * thread-safe.
  */
@@ -25,9 +25,9 @@ final class MoneyEncoder
     private final CompleteWithdrawalEncoder completeWithdrawal = new CompleteWithdrawalEncoder();
     private final AdjustBalanceEncoder adjustBalance = new AdjustBalanceEncoder();
     private final BalanceQueryEncoder balanceQuery = new BalanceQueryEncoder();
-    private final RequestTracker target;
+    private final Conversation target;
 
-    MoneyEncoder(final RequestTracker target)
+    MoneyEncoder(final Conversation target)
     {
         this.target = target;
     }

@@ -23,7 +23,7 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * Validates and encodes order commands into the next slot of the {@link RequestTracker}. Every field is written, so
+ * Validates and encodes order commands into the next slot of the {@link Conversation}. Every field is written, so
  * slots can be reused. Each method returns the encoded length, including the message header. Allocation-free, not
  * thread-safe.
  */
@@ -43,9 +43,9 @@ final class OrderEncoder
     private final MassCancelEncoder massCancel = new MassCancelEncoder();
     private final CancelAllAfterEncoder cancelAllAfter = new CancelAllAfterEncoder();
     private final OrderQueryEncoder orderQuery = new OrderQueryEncoder();
-    private final RequestTracker target;
+    private final Conversation target;
 
-    OrderEncoder(final RequestTracker target)
+    OrderEncoder(final Conversation target)
     {
         this.target = target;
     }

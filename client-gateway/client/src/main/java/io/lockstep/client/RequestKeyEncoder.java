@@ -51,7 +51,7 @@ final class RequestKeyEncoder
         }
     }
 
-    int rejectRequest(final RequestTracker target, final RequestKey rejected, final RejectCode code)
+    int rejectRequest(final Conversation target, final RequestKey rejected, final RejectCode code)
     {
         Arguments.given("key", rejected, null);
         Arguments.given("code", code, RejectCode.NONE);

@@ -1,5 +1,6 @@
 package io.lockstep.core.simulation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,7 +41,7 @@ class MutationCheckTest
         return (String)core.call(SCENARIOS, "firstFailure");
     }
 
-    /** Who changes a line that a bug is planted in plants it anew. */
+    /** A change to a patched line must update the patch. */
     @Test
     void shouldFindThePlaceOfEveryBug()
     {
@@ -58,6 +59,7 @@ class MutationCheckTest
     }
 
     @Test
+    @Tag("system")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldCatchEveryPlantedBug()
     {

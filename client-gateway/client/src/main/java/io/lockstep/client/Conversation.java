@@ -25,7 +25,7 @@ import org.agrona.collections.LongHashSet;
  * Tracks commands in flight: it sends them, resends them after a reconnect or a delay, correlates the responses, and
  * times out commands without one. It does not depend on Aeron. Not thread-safe; allocation-free after warm-up.
  */
-final class RequestTracker implements ClusterTransport.Receiver
+final class Conversation implements ClusterTransport.Receiver
 {
     /** The pseudo account id under which administrative commands are serialized. */
     static final long ADMINISTRATION = -1;
@@ -53,7 +53,7 @@ final class RequestTracker implements ClusterTransport.Receiver
     private long lastOrderTimeNs;
     private long resendCount;
 
-    RequestTracker(final ExchangeClient.Context context)
+    Conversation(final ExchangeClient.Context context)
     {
         this.context = context;
         this.listener = context.listener();
