@@ -1,6 +1,6 @@
 package io.lockstep.core;
 
-import io.lockstep.core.book.BookMemory;
+import io.lockstep.core.book.BookAllocator;
 import io.lockstep.core.book.Books;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.ReferenceData;
@@ -21,7 +21,7 @@ final class ExchangeState
 
     final ReferenceData referenceData = new ReferenceData();
     final UBSCore ubs = new UBSCore();
-    final BookMemory memory = new BookMemory(ubs, referenceData);
+    final BookAllocator memory = new BookAllocator(ubs, referenceData);
     final Books books = new Books(memory);
     final OrderRegistry orders = new OrderRegistry(ubs, referenceData, memory);
     final OrderLists lists = new OrderLists();

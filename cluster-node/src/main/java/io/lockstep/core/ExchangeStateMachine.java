@@ -44,7 +44,7 @@ public final class ExchangeStateMachine
     private final ExchangeEvents events;
     private final ExchangeState state = new ExchangeState();
     private final CommandOutcome outcome = new CommandOutcome();
-    private final StateTraversal traversal = new StateTraversal(state);
+    private final StateWalker traversal = new StateWalker(state);
     private final StateHasher hasher = new StateHasher();
     private final OrderCommandHandler orders;
     private final OrderListHandler orderLists;

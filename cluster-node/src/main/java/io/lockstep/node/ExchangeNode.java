@@ -15,7 +15,6 @@ import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.AbortedSnapshotPurger;
-import io.lockstep.node.storage.BackgroundSnapshot;
 import io.lockstep.node.storage.CorruptSnapshotInvalidator;
 import io.lockstep.node.storage.DataDirLock;
 import io.lockstep.node.storage.DiskPurger;
@@ -25,6 +24,7 @@ import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
 import io.lockstep.node.storage.SnapshotJob;
+import io.lockstep.node.storage.SnapshotProcessRunner;
 import io.lockstep.node.storage.SnapshotScheduler;
 import io.lockstep.node.storage.SnapshotTrigger;
 import io.lockstep.service.EventFsyncWorker;
@@ -66,7 +66,7 @@ public final class ExchangeNode implements AutoCloseable
     private EventFsyncWorker eventDisk;
     private NodeCounters counters;
     private StatusServer statusServer;
-    private BackgroundSnapshot backgroundSnapshot;
+    private SnapshotProcessRunner backgroundSnapshot;
     private SnapshotScheduler snapshotSchedule;
     private DiskPurger diskPurge;
     private FailureDetector failureDetector;
@@ -152,9 +152,9 @@ public final class ExchangeNode implements AutoCloseable
         CorruptSnapshotInvalidator.invalidate(contexts);
     }
 
-    private BackgroundSnapshot newBackgroundSnapshot(final NodeContexts contexts)
+    private SnapshotProcessRunner newBackgroundSnapshot(final NodeContexts contexts)
     {
-        return new BackgroundSnapshot(
+        return new SnapshotProcessRunner(
             SnapshotProcess.class.getName(),
             (mark) -> SnapshotJob.of(
                 configuration.aeronDirectoryName(), configuration.principalsFile(), contexts.clusterDir(), mark),

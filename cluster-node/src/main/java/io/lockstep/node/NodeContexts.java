@@ -17,7 +17,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.aeronpatch.CanvassPositionLimiter;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
-import io.lockstep.aeronpatch.DatagramGuard;
+import io.lockstep.aeronpatch.DatagramLengthFilter;
 import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.aeronpatch.EndOfStreamInjector;
 import io.lockstep.aeronpatch.ErrorClassifier;
@@ -173,7 +173,7 @@ final class NodeContexts implements StorageContext
             .publicationTermBufferLength(PUBLICATION_TERM_LENGTH)
             .termBufferSparseFile(true)
             .spiesSimulateConnection(true)
-            .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramGuard(
+            .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramLengthFilter(
                 channel, dispatcher, status, ctx, wakeupGroup, endOfStream, new CanvassPositionLimiter(this::termEnd)))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);

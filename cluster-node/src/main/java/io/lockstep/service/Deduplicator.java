@@ -7,7 +7,7 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
-import io.lockstep.service.CommandIdentity.Scope;
+import io.lockstep.service.DeduplicationRule.Scope;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
@@ -46,7 +46,7 @@ final class Deduplicator
     private final EventPublisher events;
     private final ResultPublisher replies;
     private final VerdictStore verdicts;
-    private CommandIdentity identity;
+    private DeduplicationRule identity;
     private boolean isKeyed;
     private boolean hasOwnKey;
     private boolean isEvicted;
@@ -78,7 +78,7 @@ final class Deduplicator
     /** Looks up the current command. The core's time must already be advanced. */
     Identity identify(final CommandDecoder decoder, final DirectBuffer buffer)
     {
-        identity = CommandIdentity.of(decoder.kind());
+        identity = DeduplicationRule.of(decoder.kind());
         command.verdict.clearResult();
         command.verdict.accountId = decoder.accountId();
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
@@ -135,7 +135,7 @@ final class Deduplicator
     {
         final Scope scope = identity.scope();
         final int body = decoder.body();
-        final boolean hasTime = CommandIdentity.ABSENT != identity.requestTimeOffset();
+        final boolean hasTime = DeduplicationRule.ABSENT != identity.requestTimeOffset();
         ownRequestTimeNs = hasTime ? buffer.getLong(body + identity.requestTimeOffset(), LITTLE_ENDIAN) : 0;
         if (Scope.ADMINISTRATION != scope && ownRequestTimeNs <= 0)
         {
@@ -214,7 +214,7 @@ final class Deduplicator
             }
         }
         requestId.clear();
-        if (CommandIdentity.ABSENT != identity.requestIdOffset())
+        if (DeduplicationRule.ABSENT != identity.requestIdOffset())
         {
             AsciiFields.get(buffer, decoder.body() + identity.requestIdOffset(), requestId);
         }

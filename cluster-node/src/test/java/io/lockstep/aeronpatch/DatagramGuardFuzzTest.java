@@ -63,17 +63,17 @@ class DatagramGuardFuzzTest
             // Every field is omitted, and the message ends where the next frame begins.
             samples.add(datagram(decoder, 96 - MESSAGE_HEADER_LENGTH, 0));
         }
-        valid.forEach((it) -> assertTrue(DatagramGuard.isSound(streamId, new UnsafeBuffer(it), it.length)));
+        valid.forEach((it) -> assertTrue(DatagramLengthFilter.isSound(streamId, new UnsafeBuffer(it), it.length)));
         samples.addAll(valid);
 
         final AtomicInteger passed = new AtomicInteger();
         final UnsafeBuffer buffer = new UnsafeBuffer();
-        new Fuzzer("DatagramGuard, stream " + streamId).samples(samples).maxInputBytes(1_408).maxAllocation(0, 0)
+        new Fuzzer("DatagramLengthFilter, stream " + streamId).samples(samples).maxInputBytes(1_408).maxAllocation(0, 0)
             .tokens("\0\0\0\0", " \0\0\0", "@\0\0\0", "`\0\0\0", "\0\0\0@", "\0".repeat(32))
             .run(INPUTS, (input) ->
             {
                 buffer.wrap(input);
-                return DatagramGuard.isSound(streamId, buffer, input.length);
+                return DatagramLengthFilter.isSound(streamId, buffer, input.length);
             }, (input, isSound) ->
             {
                 if (isSound)

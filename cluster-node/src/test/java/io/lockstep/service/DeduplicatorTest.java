@@ -341,10 +341,10 @@ class DeduplicatorTest
             return false;
         }
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
-        final CommandIdentity identity =
-            CommandIdentity.of(CommandKind.of(new MessageHeaderDecoder().wrap(buffer, 0).templateId()));
-        return CommandIdentity.Scope.ADMINISTRATION == identity.scope() ||
-            (CommandIdentity.Scope.NONE != identity.scope() &&
+        final DeduplicationRule identity =
+            DeduplicationRule.of(CommandKind.of(new MessageHeaderDecoder().wrap(buffer, 0).templateId()));
+        return DeduplicationRule.Scope.ADMINISTRATION == identity.scope() ||
+            (DeduplicationRule.Scope.NONE != identity.scope() &&
             buffer.getLong(HEADER + identity.requestTimeOffset()) > 0);
     }
 

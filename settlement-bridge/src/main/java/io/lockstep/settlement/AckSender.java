@@ -32,14 +32,14 @@ final class AckSender extends StoppableLoop
 
     private final SettlementConfiguration configuration;
     private final List<SinkStatus> sinks;
-    private final TailAgent tail;
+    private final JournalingAgent tail;
     private final AckAgeTracker age = new AckAgeTracker();
     private String lastReason = "";
     private volatile boolean connected;
     private volatile long ackedEventSeq;
 
     /** @param tail bounds the acks: a sink position beyond the tail, or on another chain, is not acknowledged. */
-    AckSender(final SettlementConfiguration configuration, final List<SinkStatus> sinks, final TailAgent tail)
+    AckSender(final SettlementConfiguration configuration, final List<SinkStatus> sinks, final JournalingAgent tail)
     {
         super("ack-sender");
         this.configuration = configuration;
@@ -118,7 +118,7 @@ final class AckSender extends StoppableLoop
 
     private void acknowledge(final ExchangeClient client)
     {
-        final SinkPosition lowest = TailAgent.lowestSynced(sinks);
+        final SinkPosition lowest = JournalingAgent.lowestSynced(sinks);
         final SinkPosition received = tail.position();
         if (tail.eventTimeMs() > 0)
         {

@@ -48,7 +48,7 @@ final class BridgeMetrics
         LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
 
-    private final TailAgent tail;
+    private final JournalingAgent tail;
     private final List<SinkRunner> sinks;
     private final AckSender acks;
     private final OperationsAgent operations;
@@ -63,7 +63,7 @@ final class BridgeMetrics
     BridgeMetrics(
         final Path journalDir,
         final MediaDriver driver,
-        final TailAgent tail,
+        final JournalingAgent tail,
         final List<SinkRunner> sinks,
         final AckSender acks,
         final OperationsAgent operations)

@@ -6,8 +6,8 @@ import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.KeyRange;
 import io.lockstep.settlement.cql.RetentionValidator;
 import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.kafka.CodecDirSelector;
 import io.lockstep.settlement.kafka.KafkaSink;
-import io.lockstep.settlement.kafka.NativeCodecs;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.ConfigurationLoader;
 import io.lockstep.settlement.sink.EventSink;
@@ -45,7 +45,7 @@ public final class SettlementBridge implements AutoCloseable
     private final MediaDriver driver;
     private final EventJournal journal;
     private final EventSource source;
-    private final TailAgent tail;
+    private final JournalingAgent tail;
     private final List<SinkRunner> runners;
     private final AckSender acks;
     private final OperationsAgent operations;
@@ -60,14 +60,14 @@ public final class SettlementBridge implements AutoCloseable
     {
         identity = WriterIdentity.open(configuration.journalDir());
         driver = MediaDriverLauncher.launchUnlessRunning(configuration.aeronDir(), configuration.journalDir());
-        NativeCodecs.prepareBridge(configuration);
+        CodecDirSelector.prepareBridge(configuration);
         journal = EventJournal.open(configuration.journalDir());
         final List<SinkStatus> statuses =
             Stream.generate(SinkStatus::new).limit(1L + configuration.cqlRanges()).toList();
         final LeaderView leader = new LeaderView();
         source = new ClusterEventSource(configuration.clusterArchives(), configuration.clusterEgressHost(),
             configuration.clusterKeyFile(), configuration.aeronDir(), leader::isPresent);
-        tail = new TailAgent(source, journal, statuses);
+        tail = new JournalingAgent(source, journal, statuses);
         acks = new AckSender(configuration, statuses, tail);
         leader.acks = acks;
         runners = new ArrayList<>();

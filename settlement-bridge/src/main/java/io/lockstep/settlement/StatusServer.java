@@ -25,7 +25,7 @@ final class StatusServer implements AutoCloseable
 
     private final JsonFactory json = new JsonFactory();
     private final HttpServer server;
-    private final TailAgent tail;
+    private final JournalingAgent tail;
     private final List<SinkRunner> sinks;
     private final AckSender acks;
     private final OperationsAgent operations;
@@ -37,7 +37,7 @@ final class StatusServer implements AutoCloseable
     StatusServer(
         final String host,
         final int port,
-        final TailAgent tail,
+        final JournalingAgent tail,
         final List<SinkRunner> sinks,
         final AckSender acks,
         final OperationsAgent operations,

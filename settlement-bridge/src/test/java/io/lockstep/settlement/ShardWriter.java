@@ -48,7 +48,7 @@ final class ShardWriter
         final List<SettlementEvent> shown = new CopyOnWriteArrayList<>();
         final ListedEvents source = new ListedEvents(shown);
         final List<SinkStatus> statuses = new ArrayList<>();
-        final TailAgent tail = new TailAgent(source, journal, statuses);
+        final JournalingAgent tail = new JournalingAgent(source, journal, statuses);
         for (int number = 1; number <= configuration.cqlRanges(); number++)
         {
             final SinkStatus status = new SinkStatus();

@@ -48,7 +48,7 @@ class SinkRunnerTest
     private final MemorySink second = new MemorySink("second");
     private volatile boolean isFirstEventDeleted;
     private EventJournal journal;
-    private TailAgent tail;
+    private JournalingAgent tail;
 
     /** A store in memory that can be away. */
     private static final class MemorySink implements EventSink
@@ -196,7 +196,7 @@ class SinkRunnerTest
     private void start()
     {
         journal = EventJournal.open(directory);
-        tail = new TailAgent(this::openTail, journal, List.of(first.status, second.status));
+        tail = new JournalingAgent(this::openTail, journal, List.of(first.status, second.status));
         for (final MemorySink sink : List.of(first, second))
         {
             final SinkRunner runner = new SinkRunner(sink, sink.status, journal, this::openRecording,
@@ -236,7 +236,7 @@ class SinkRunnerTest
         cluster.addAll(EventStreamFixture.random(1, 500).events().subList(300, 500));
         awaitEvent(first, 500);
         awaitEvent(second, 500);
-        await().atMost(5, TimeUnit.SECONDS).until(() -> 500 == TailAgent.lowest(
+        await().atMost(5, TimeUnit.SECONDS).until(() -> 500 == JournalingAgent.lowest(
             List.of(first.status, second.status)).eventSeq());
     }
 

@@ -160,7 +160,8 @@ class StoresEndToEndTest
         final SinkStatus kafkaStatus = new SinkStatus();
         final SinkStatus cqlStatus = new SinkStatus();
         final EventJournal journal = EventJournal.open(directory.resolve("journal"));
-        final TailAgent tail = new TailAgent(new ListedEvents(events), journal, List.of(kafkaStatus, cqlStatus));
+        final JournalingAgent tail =
+            new JournalingAgent(new ListedEvents(events), journal, List.of(kafkaStatus, cqlStatus));
         final int maxEvents = configuration.batchMaxEvents();
         final SinkRunner kafkaRunner = new SinkRunner(new FaultySink(new KafkaSink(configuration, kafkaStatus, "test")),
             kafkaStatus, journal, new ListedEvents(events), new SinkCommands(directory, "kafka"),

@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.jmh;
 
-import io.lockstep.benchmarks.TradingCore;
+import io.lockstep.benchmarks.CoreFixture;
 import io.lockstep.core.types.Side;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -34,9 +34,9 @@ public class ExchangeStateMachineBenchmark
     private static final int LEVELS = 500;
     private static final long COMMAND_INTERVAL_NS = 1_000;
 
-    private final DiscardEvents events = new DiscardEvents();
+    private final CountingEventSink events = new CountingEventSink();
     private long nowNs = 1_700_000_000_000_000_000L;
-    private final TradingCore core = new TradingCore(
+    private final CoreFixture core = new CoreFixture(
         events,
         (timeNs) ->
         {
@@ -54,8 +54,8 @@ public class ExchangeStateMachineBenchmark
     {
         for (int i = 1; i <= LEVELS; i++)
         {
-            place(i, Side.BUY, TradingCore.MIDDLE - i);
-            place(i, Side.SELL, TradingCore.MIDDLE + i);
+            place(i, Side.BUY, CoreFixture.MIDDLE - i);
+            place(i, Side.SELL, CoreFixture.MIDDLE + i);
         }
     }
 
@@ -67,9 +67,9 @@ public class ExchangeStateMachineBenchmark
     @OperationsPerInvocation(COMMANDS)
     public long placeAndMatch()
     {
-        place(expectedTrades, Side.SELL, TradingCore.MIDDLE);
+        place(expectedTrades, Side.SELL, CoreFixture.MIDDLE);
         expectedTrades++;
-        place(expectedTrades, Side.BUY, TradingCore.MIDDLE);
+        place(expectedTrades, Side.BUY, CoreFixture.MIDDLE);
         return events.tradeCount;
     }
 
@@ -78,7 +78,7 @@ public class ExchangeStateMachineBenchmark
     @OperationsPerInvocation(COMMANDS)
     public long placeAndCancel()
     {
-        place(sequence, Side.BUY, TradingCore.MIDDLE - 1 - sequence % LEVELS);
+        place(sequence, Side.BUY, CoreFixture.MIDDLE - 1 - sequence % LEVELS);
         core.cancelLast(nowNs += COMMAND_INTERVAL_NS);
         return events.closedCount;
     }

@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.load;
 
-import io.lockstep.benchmarks.plot.Svg;
+import io.lockstep.benchmarks.plot.SvgWriter;
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class LatencyPlot
         final double highest = lines.values().stream()
             .mapToDouble((line) -> power(line.getMaxValue())).max().orElse(MILLI_NS_POWER);
         final int bottomPower = (int)Math.floor(lowest);
-        final Svg svg = new Svg(WIDTH, HEIGHT, FONT_SIZE);
+        final SvgWriter svg = new SvgWriter(WIDTH, HEIGHT, FONT_SIZE);
         new Drawing(svg, bottomPower, Math.max(bottomPower + 1, (int)Math.ceil(highest))).draw(subtitle, lines);
         return svg.finish();
     }
@@ -84,7 +84,7 @@ public final class LatencyPlot
     }
 
     /** Draws the axes and lines. The y axis runs from 10^bottomPower to 10^topPower nanoseconds. */
-    private record Drawing(Svg svg, int bottomPower, int topPower)
+    private record Drawing(SvgWriter svg, int bottomPower, int topPower)
     {
         private void draw(final String subtitle, final Map<String, Histogram> lines)
         {
@@ -149,7 +149,8 @@ public final class LatencyPlot
 
         private void point(final StringBuilder points, final double nines, final long latencyNs)
         {
-            points.append(Svg.decimal(x(nines))).append(',').append(Svg.decimal(y(power(latencyNs)))).append(' ');
+            points.append(SvgWriter.decimal(x(nines))).append(',').append(SvgWriter.decimal(y(power(latencyNs))))
+                .append(' ');
         }
 
         private static double x(final double nines)

@@ -94,7 +94,7 @@ public final class LoadClient implements Callable<Integer>
     {
         final long sustained = new MaxRateSearch(options.findMaxFactor, options.findMaxSteps)
             .search(options.rate, (rate) -> hold(session, rate));
-        new ResultLines()
+        new ResultCollector()
             .add("highest_sustained_rate_per_s", sustained)
             .add("held_for_s", options.warmUpS + options.durationS)
             .print(out);

@@ -116,7 +116,7 @@ public final class LoadResult
         }
     }
 
-    void addTo(final ResultLines lines)
+    void addTo(final ResultCollector lines)
     {
         lines.add("run_id", plan.runId())
             .add("target_rate_per_s", plan.ratePerSecond())

@@ -42,7 +42,7 @@ public final class LoadSession implements AutoCloseable
      * @param ages latency from a trade to its delivery to a subscriber, in nanoseconds; null without subscribers.
      */
     public record Outcome(
-        ResultLines lines,
+        ResultCollector lines,
         List<String> voidReasons,
         long rejectCount,
         long catchUpNs,
@@ -74,7 +74,7 @@ public final class LoadSession implements AutoCloseable
     private AccountSetup setup;
     private OrderTransport transport;
     private BridgeProbe probe;
-    private OrderEventTail tail;
+    private OrderEventTracker tail;
     private TradeStreamSubscribers readers;
     private int runCount;
 
@@ -123,7 +123,7 @@ public final class LoadSession implements AutoCloseable
         if (options.isTimingRows && LoadOptions.Transport.sbe != options.transport)
         {
             progress.println("following the event stream");
-            tail = new OrderEventTail(options.tailContext(), options.idleStrategy());
+            tail = new OrderEventTracker(options.tailContext(), options.idleStrategy());
             tail.start(probe.sample().bridge().tailEventSeq(), TAIL_TIMEOUT_NS);
         }
     }
@@ -164,7 +164,7 @@ public final class LoadSession implements AutoCloseable
         final long endedMs = System.currentTimeMillis();
 
         result.errorMessages.forEach((message) -> progress.println("error: " + message));
-        final ResultLines lines = new ResultLines()
+        final ResultCollector lines = new ResultCollector()
             .add("transport", options.transport.name())
             .add("java", Runtime.version().toString())
             .add("idle", options.idle.name());
@@ -206,7 +206,7 @@ public final class LoadSession implements AutoCloseable
         final LoadResult result,
         final SettlementLatencyTracker ages,
         final long endedNs,
-        final ResultLines lines,
+        final ResultCollector lines,
         final List<String> voidReasons)
     {
         final boolean isTailDone = null == tail || await(() -> seen(ages.rows()) >= result.accepted);

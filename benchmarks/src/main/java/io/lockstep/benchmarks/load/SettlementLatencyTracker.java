@@ -56,7 +56,7 @@ final class SettlementLatencyTracker implements OrderEventListener
     /**
      * Adds the result lines. A run longer than two minutes also gets steady-state figures, from its third minute on.
      */
-    void addTo(final ResultLines lines, final MinuteHistograms reports)
+    void addTo(final ResultCollector lines, final MinuteHistograms reports)
     {
         lines.addMillis("row", rows.rows()).addMillis("trade_row", tradeRows.rows())
             .addMillis("record", records.rows());

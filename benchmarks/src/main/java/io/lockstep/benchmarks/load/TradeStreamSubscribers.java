@@ -151,7 +151,7 @@ final class TradeStreamSubscribers implements AutoCloseable
      *
      * @param trades number of trades after the warm-up.
      */
-    void end(final long trades, final long durationS, final ResultLines lines, final List<String> voidReasons)
+    void end(final long trades, final long durationS, final ResultCollector lines, final List<String> voidReasons)
     {
         if (!await(() -> lost.get() > 0 || haveAll(trades)) || lost.get() > 0)
         {

@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.load;
 
-import io.lockstep.settings.PropertiesText;
+import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.TextFile;
 import io.lockstep.tools.ApiKey;
 
@@ -27,7 +27,7 @@ final class TraderKeyReader
         final Properties properties = new Properties();
         try
         {
-            PropertiesText.parse(TextFile.read(file))
+            PropertiesParser.parse(TextFile.read(file))
                 .forEach((entry) -> properties.setProperty(entry.key(), entry.value()));
         }
         catch (final IOException ex)

@@ -112,7 +112,7 @@ public final class TimePlot
     public static String draw(final String title, final double minutes, final List<Panel> panels)
     {
         final int rows = (panels.size() + COLUMNS - 1) / COLUMNS;
-        final Svg svg = new Svg(COLUMNS * PANEL_WIDTH, HEADER + rows * PANEL_HEIGHT, 11);
+        final SvgWriter svg = new SvgWriter(COLUMNS * PANEL_WIDTH, HEADER + rows * PANEL_HEIGHT, 11);
         svg.text(COLUMNS * PANEL_WIDTH / 2.0, 14, "middle", title);
         for (int i = 0; i < panels.size(); i++)
         {
@@ -122,7 +122,7 @@ public final class TimePlot
         return svg.finish();
     }
 
-    private record Drawing(Svg svg, int left, int top, Panel panel)
+    private record Drawing(SvgWriter svg, int left, int top, Panel panel)
     {
         private static final int WIDTH = PANEL_WIDTH - LEFT - RIGHT;
 
@@ -172,8 +172,8 @@ public final class TimePlot
                 if (Double.isFinite(value))
                 {
                     path.append(isGap ? 'M' : 'L')
-                        .append(Svg.decimal(left + (double)WIDTH * i / Math.max(1, line.values().length - 1)))
-                        .append(' ').append(Svg.decimal(top + PLOT_HEIGHT * (1 - Math.max(0, value) / highest)));
+                        .append(SvgWriter.decimal(left + (double)WIDTH * i / Math.max(1, line.values().length - 1)))
+                        .append(' ').append(SvgWriter.decimal(top + PLOT_HEIGHT * (1 - Math.max(0, value) / highest)));
                 }
                 isGap = !Double.isFinite(value);
             }

@@ -3,7 +3,7 @@ package io.lockstep.benchmarks.settlement;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.settlement.cql.CqlSessions;
-import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.kafka.KafkaSink;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -37,7 +37,7 @@ final class StoreEraser
         final String keyspace = configuration.cqlKeyspace();
         try (CqlSession session = CqlSessions.open(configuration))
         {
-            PagedRows.all(session, SimpleStatement.newInstance(
+            PagedRowReader.all(session, SimpleStatement.newInstance(
                 "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ?", keyspace))
                 .forEach((row) -> session.execute(SimpleStatement.newInstance(
                 "TRUNCATE " + keyspace + "." + row.getString(0)).setTimeout(TRUNCATE_TIMEOUT)));

@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.settlement;
 
-import io.lockstep.benchmarks.TradingCore;
+import io.lockstep.benchmarks.CoreFixture;
 import io.lockstep.service.StandaloneEventEncoder;
 import io.lockstep.settlement.journal.EventJournal;
 
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class TradeGenerator implements AutoCloseable
 {
     private final EventJournal journal;
-    private final TradingCore core;
+    private final CoreFixture core;
     private long trades;
 
     TradeGenerator(final Path folder)
@@ -22,8 +22,8 @@ final class TradeGenerator implements AutoCloseable
         journal = EventJournal.open(folder);
         final StandaloneEventEncoder events =
             new StandaloneEventEncoder((buffer, offset, length, eventSeq, endPosition, chainHash) ->
-            journal.append(buffer, offset, length, eventSeq, endPosition, chainHash, TradingCore.CHAIN_ID));
-        core = new TradingCore(events.listener(), events::beginCommand, events::endCommand, nowNs());
+            journal.append(buffer, offset, length, eventSeq, endPosition, chainHash, CoreFixture.CHAIN_ID));
+        core = new CoreFixture(events.listener(), events::beginCommand, events::endCommand, nowNs());
     }
 
     private static long nowNs()

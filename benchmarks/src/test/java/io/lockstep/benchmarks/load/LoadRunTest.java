@@ -250,7 +250,7 @@ class LoadRunTest
     {
         final LoadResult result = run();
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        final ResultLines lines = new ResultLines();
+        final ResultCollector lines = new ResultCollector();
         result.addTo(lines);
         lines.print(new PrintStream(out, true, StandardCharsets.UTF_8));
 

@@ -39,7 +39,7 @@ class SettlementLatencyTrackerTest
         order(3, 2, 40);
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        final ResultLines results = new ResultLines();
+        final ResultCollector results = new ResultCollector();
         ages.addTo(results, reports);
         results.print(out);
         ages.printMinutes(out, reports);

@@ -1,7 +1,7 @@
 package io.lockstep.client;
 
 import io.aeron.security.CredentialsSupplier;
-import io.lockstep.settings.KeyLine;
+import io.lockstep.settings.KeyFileEntry;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,10 +59,10 @@ public final class PrincipalKey implements CredentialsSupplier
      */
     public static PrincipalKey read(final Path keyFile)
     {
-        final KeyLine line;
+        final KeyFileEntry line;
         try
         {
-            line = KeyLine.read(keyFile);
+            line = KeyFileEntry.read(keyFile);
         }
         catch (final IOException ex)
         {

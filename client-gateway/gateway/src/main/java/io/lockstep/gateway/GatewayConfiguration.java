@@ -9,7 +9,7 @@ import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
 import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
-import io.lockstep.settings.StoreAccess;
+import io.lockstep.settings.StoreCredentials;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ public final class GatewayConfiguration
         "fills per account, not counting the first 100 of each order; 0 for no limit");
     private static final Setting<List<Endpoint>> CQL_CONTACT = KEYS.addOptional("cql.contact", Rule.endpoints(),
         "none", "contact points of the CQL store, which serves the history that the read model has evicted");
-    private static final StoreAccess.Keys CQL_ACCESS = new StoreAccess.Keys(KEYS, "cql");
+    private static final StoreCredentials.Keys CQL_ACCESS = new StoreCredentials.Keys(KEYS, "cql");
     private static final Setting<String> CQL_DATACENTER =
         KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "the CQL data centre that is local to the gateway");
     private static final Setting<String> CQL_KEYSPACE = KEYS.add(
@@ -129,7 +129,7 @@ public final class GatewayConfiguration
     }
 
     private final SettingValues values;
-    private final StoreAccess cqlAccess;
+    private final StoreCredentials cqlAccess;
 
     public GatewayConfiguration(final Properties properties)
     {
@@ -200,7 +200,7 @@ public final class GatewayConfiguration
             .map((contact) -> InetSocketAddress.createUnresolved(contact.host(), contact.port())).toList();
     }
 
-    StoreAccess cqlAccess()
+    StoreCredentials cqlAccess()
     {
         return cqlAccess;
     }

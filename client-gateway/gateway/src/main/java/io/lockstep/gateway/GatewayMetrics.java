@@ -4,7 +4,7 @@ import io.lockstep.gateway.api.RequestMetrics;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
-import io.lockstep.gateway.model.HeapEstimate;
+import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
@@ -86,7 +86,7 @@ final class GatewayMetrics
             .add(EVENT_SEQ, status.eventSeq())
             .add(MODEL_AGE, status.ageMs() / 1e3)
             .add(VERSION_GAPS, status.versionGaps())
-            .add(HEAP_NEEDED, HeapEstimate.neededBytes(agent.modelBytes()))
+            .add(HEAP_NEEDED, HeapEstimator.neededBytes(agent.modelBytes()))
             .add(WEBSOCKETS, webSockets)
             .add(WEBSOCKET_LIMIT, configuration.webSocketLimits().maxConnections());
         addCertificate(scrape);

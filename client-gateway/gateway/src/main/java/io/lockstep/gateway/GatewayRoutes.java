@@ -1,9 +1,9 @@
 package io.lockstep.gateway;
 
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.ApiSpecResource;
 import io.lockstep.gateway.api.HealthResource;
 import io.lockstep.gateway.api.HistoryPager;
-import io.lockstep.gateway.api.RequestGate;
 import io.lockstep.gateway.api.RequestRateLimiter;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.WebPageResource;
@@ -32,7 +32,7 @@ import io.lockstep.gateway.api.order.OrderListParams;
 import io.lockstep.gateway.api.order.OrderListResource;
 import io.lockstep.gateway.api.order.OrderParams;
 import io.lockstep.gateway.api.order.OrderResource;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ListenKeyRegistry;
@@ -54,8 +54,8 @@ public final class GatewayRoutes
      * @param venue the market identifier code for the transparency routes.
      * @param epochMicros the server time, in microseconds since the epoch.
      */
-    public static RequestGate create(
-        final ClusterPort port,
+    public static ApiRequestFilter create(
+        final AsyncClusterClient port,
         final ApiKeyFile keys,
         final Executor fileExecutor,
         final ListenKeyRegistry listenKeys,
@@ -95,6 +95,6 @@ public final class GatewayRoutes
         new AdminCreateResource(port).addTo(router);
         new ApiKeyResource(port, keys, fileExecutor).addTo(router);
         new AdminChangeResource(port).addTo(router);
-        return new RequestGate(router, keys, meter, port::isBusy, epochMicros);
+        return new ApiRequestFilter(router, keys, meter, port::isBusy, epochMicros);
     }
 }

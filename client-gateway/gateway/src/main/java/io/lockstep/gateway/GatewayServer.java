@@ -1,8 +1,8 @@
 package io.lockstep.gateway;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.HistoryPager;
-import io.lockstep.gateway.api.RequestGate;
 import io.lockstep.gateway.api.admin.OperationsResource;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
@@ -106,7 +106,7 @@ public final class GatewayServer implements AutoCloseable
                     configuration.maxInFlight(), configuration.modelFile()),
                 agent, (waking) -> idleStrategyOf(configuration, waking));
             final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE);
-            final RequestGate gate = GatewayRoutes.create(
+            final ApiRequestFilter gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros);
             webSockets = new WebSocketAcceptor(

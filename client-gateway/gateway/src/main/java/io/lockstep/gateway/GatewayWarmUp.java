@@ -2,15 +2,15 @@ package io.lockstep.gateway;
 
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.api.HistoryPager;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.http.ConnectionInitializer;
 import io.lockstep.gateway.limits.RateLimits;
-import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
@@ -46,7 +46,7 @@ import java.util.function.Supplier;
  * socket and a stub cluster. After a restart all clients reconnect at once, and on cold code they would wait a second
  * or more.
  */
-public final class GatewayWarmUp implements ClusterPort
+public final class GatewayWarmUp implements AsyncClusterClient
 {
     private static final long ACCOUNT_ID = 1;
     private static final int MAX_BODY_BYTES = 1_024;
@@ -60,7 +60,7 @@ public final class GatewayWarmUp implements ClusterPort
     private final ApiKey key =
         new ApiKey("rehearsal", "known to all", ACCOUNT_ID, EnumSet.of(Permission.READ, Permission.TRADE));
     private final EmbeddedChannel channel;
-    private final OrderRates orderRates = new OrderRates();
+    private final OrderRateTracker orderRates = new OrderRateTracker();
     private int answeredOk;
 
     private GatewayWarmUp()
@@ -141,7 +141,7 @@ public final class GatewayWarmUp implements ClusterPort
     }
 
     @Override
-    public OrderRates orderRates()
+    public OrderRateTracker orderRates()
     {
         return orderRates;
     }

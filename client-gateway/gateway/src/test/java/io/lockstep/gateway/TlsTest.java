@@ -1,6 +1,6 @@
 package io.lockstep.gateway;
 
-import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.http.HttpServer;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class TlsTest
         final Router router = new Router();
         router.open("GET", "/", sync((call) -> call.replyText(200, "secret")));
         try (HttpServer server = new HttpServer(
-            "127.0.0.1", 0, 1, 10, 1_024, new RequestGate(router, null, () -> 0),
+            "127.0.0.1", 0, 1, 10, 1_024, new ApiRequestFilter(router, null, () -> 0),
             GatewayServer.tlsOf(new GatewayConfiguration(configuration(keys)))))
         {
             assertEquals("secret", get(trusting(keys), "https", server.port()));

@@ -7,7 +7,7 @@ public final class AccountOrders
 {
     private final Order neighbour;
 
-    public AccountOrders(final BookMemory memory)
+    public AccountOrders(final BookAllocator memory)
     {
         neighbour = memory.newView();
     }

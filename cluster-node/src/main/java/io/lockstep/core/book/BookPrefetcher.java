@@ -46,7 +46,7 @@ public final class BookPrefetcher
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
-    public BookPrefetcher(final Books books, final BookMemory memory, final OrdersById openById, final UBSCore ubs)
+    public BookPrefetcher(final Books books, final BookAllocator memory, final OrdersById openById, final UBSCore ubs)
     {
         this.books = books;
         this.ubs = ubs;

@@ -19,7 +19,7 @@ public final class BookSide
     private static final int SLOT_MASK = PricePage.LEVELS - 1;
     private static final int MAX_FINDER_LENGTH = 1 << 16;
 
-    private final BookMemory memory;
+    private final BookAllocator memory;
     private final PriceLevels levels;
     private final PriceIndex index;
     private final long flip;
@@ -35,7 +35,7 @@ public final class BookSide
     private int bestLevel = NO_LEVEL;
     private long bestKey;
 
-    BookSide(final Side side, final BookMemory memory)
+    BookSide(final Side side, final BookAllocator memory)
     {
         this.memory = memory;
         levels = memory.levels();

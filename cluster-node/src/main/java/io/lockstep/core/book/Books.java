@@ -12,13 +12,13 @@ import java.util.Arrays;
  */
 public final class Books
 {
-    private final BookMemory memory;
+    private final BookAllocator memory;
     private final ExpiryQueue expiry;
     private final PriceLevels levels;
     private BookSide[] sides = new BookSide[16];
     private StopOrderBook[] waiting = new StopOrderBook[8];
 
-    public Books(final BookMemory memory)
+    public Books(final BookAllocator memory)
     {
         this.memory = memory;
         levels = memory.levels();

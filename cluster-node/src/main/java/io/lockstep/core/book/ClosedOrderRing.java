@@ -4,7 +4,7 @@ import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.ubs.UBSCore;
 
-import static io.lockstep.core.book.BookMemory.ORDER_UNITS;
+import static io.lockstep.core.book.BookAllocator.ORDER_UNITS;
 
 /**
  * A ring buffer of copies of closed orders. Writes are sequential, so they do not stall on cache misses. The whole

@@ -15,7 +15,7 @@ public final class ExpiryQueue
     private int[] heap = new int[64];
     private int size;
 
-    public ExpiryQueue(final BookMemory memory)
+    public ExpiryQueue(final BookAllocator memory)
     {
         order = memory.newView();
         other = memory.newView();

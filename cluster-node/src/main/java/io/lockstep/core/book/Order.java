@@ -100,11 +100,11 @@ public final class Order extends OffHeapRecord
     public Order at(final int ref)
     {
         this.ref = ref;
-        moveTo(BookMemory.offset(ref));
+        moveTo(BookAllocator.offset(ref));
         return this;
     }
 
-    /** Returns the reference to this order's record; see {@link BookMemory}. */
+    /** Returns the reference to this order's record; see {@link BookAllocator}. */
     public int ref()
     {
         return ref;
@@ -141,9 +141,9 @@ public final class Order extends OffHeapRecord
         previousOfAccount(NONE);
         if (0 != extension)
         {
-            final long second = BookMemory.offset(extension);
-            OrderExtension.putId(memory, second, draft.clientOrderId);
-            OrderExtension.put(memory, second, draft.quoteQuantity, draft.stopTicks, draft.displayLots,
+            final long second = BookAllocator.offset(extension);
+            OrderExtensionCodec.putId(memory, second, draft.clientOrderId);
+            OrderExtensionCodec.put(memory, second, draft.quoteQuantity, draft.stopTicks, draft.displayLots,
                 draft.expireTimeNs, draft.trailingBps);
         }
         return this;
@@ -155,7 +155,7 @@ public final class Order extends OffHeapRecord
      */
     void addExtension(final int ref)
     {
-        OrderExtension.put(memory, BookMemory.offset(ref), NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 0);
+        OrderExtensionCodec.put(memory, BookAllocator.offset(ref), NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 0);
         putLong(ID_WORD_1, ref);
         set(EXTENDED, true);
     }
@@ -168,7 +168,7 @@ public final class Order extends OffHeapRecord
             putLong(ID_WORD_1, id.word1());
             return;
         }
-        OrderExtension.putId(memory, BookMemory.offset(extension()), id);
+        OrderExtensionCodec.putId(memory, BookAllocator.offset(extension()), id);
     }
 
     /**
@@ -182,7 +182,7 @@ public final class Order extends OffHeapRecord
         copyTo(copy);
         if (is(EXTENDED))
         {
-            memory.copyTo(BookMemory.offset(extension()), copy.memory, BookMemory.offset(extension), LENGTH);
+            memory.copyTo(BookAllocator.offset(extension()), copy.memory, BookAllocator.offset(extension), LENGTH);
             copy.putLong(ID_WORD_1, extension);
         }
     }
@@ -210,7 +210,7 @@ public final class Order extends OffHeapRecord
 
     private long getExtended(final int field)
     {
-        return is(EXTENDED) ? memory.getLong(BookMemory.offset(extension()) + field) : NULL_VALUE;
+        return is(EXTENDED) ? memory.getLong(BookAllocator.offset(extension()) + field) : NULL_VALUE;
     }
 
     public long orderId()
@@ -258,7 +258,7 @@ public final class Order extends OffHeapRecord
         {
             return clientOrderId.set(word0, getLong(ID_WORD_1), 0, 0, 0);
         }
-        return OrderExtension.getId(memory, BookMemory.offset(extension()), word0, clientOrderId);
+        return OrderExtensionCodec.getId(memory, BookAllocator.offset(extension()), word0, clientOrderId);
     }
 
     /** Whether this order has the given account and client order id. */
@@ -362,13 +362,13 @@ public final class Order extends OffHeapRecord
     /** Returns the stop price, NULL_VALUE for none. */
     public long stopPriceTicks()
     {
-        return getExtended(OrderExtension.STOP_TICKS);
+        return getExtended(OrderExtensionCodec.STOP_TICKS);
     }
 
     /** Returns the trailing distance in basis points, 0 unless this is a trailing stop. */
     public int trailingBps()
     {
-        return is(EXTENDED) ? memory.getInt(BookMemory.offset(extension()) + OrderExtension.TRAILING_BPS) : 0;
+        return is(EXTENDED) ? memory.getInt(BookAllocator.offset(extension()) + OrderExtensionCodec.TRAILING_BPS) : 0;
     }
 
     /** Whether this stop order triggers on a rising price rather than a falling one. */
@@ -397,18 +397,18 @@ public final class Order extends OffHeapRecord
     /** Returns the cluster time when the order expires, NULL_VALUE for never. */
     public long expireTimeNs()
     {
-        return getExtended(OrderExtension.EXPIRE_TIME_NS);
+        return getExtended(OrderExtensionCodec.EXPIRE_TIME_NS);
     }
 
     /** Index in the {@link ExpiryQueue}, or NOT_QUEUED. Only orders with an expiry time have this field. */
     int expiryIndex()
     {
-        return memory.getInt(BookMemory.offset(extension()) + OrderExtension.EXPIRY_INDEX);
+        return memory.getInt(BookAllocator.offset(extension()) + OrderExtensionCodec.EXPIRY_INDEX);
     }
 
     void expiryIndex(final int index)
     {
-        memory.putInt(BookMemory.offset(extension()) + OrderExtension.EXPIRY_INDEX, index);
+        memory.putInt(BookAllocator.offset(extension()) + OrderExtensionCodec.EXPIRY_INDEX, index);
     }
 
     /** Returns the ordered quantity, NULL_VALUE for an order by quote quantity. */
@@ -420,7 +420,7 @@ public final class Order extends OffHeapRecord
     /** Returns the quote amount to spend or receive, NULL_VALUE for none. */
     public long quoteQuantity()
     {
-        return getExtended(OrderExtension.QUOTE_QUANTITY);
+        return getExtended(OrderExtensionCodec.QUOTE_QUANTITY);
     }
 
     /** Whether the order is sized by a quote amount alone. */
@@ -446,18 +446,18 @@ public final class Order extends OffHeapRecord
     /** Returns an iceberg's slice size, NULL_VALUE for other orders. */
     public long displayLots()
     {
-        return getExtended(OrderExtension.DISPLAY_LOTS);
+        return getExtended(OrderExtensionCodec.DISPLAY_LOTS);
     }
 
     /** Returns an iceberg's hidden open quantity, 0 for other orders. */
     long hiddenLots()
     {
-        return is(EXTENDED) ? getExtended(OrderExtension.HIDDEN_LOTS) : 0;
+        return is(EXTENDED) ? getExtended(OrderExtensionCodec.HIDDEN_LOTS) : 0;
     }
 
     void hiddenLots(final long hiddenLots)
     {
-        memory.putLong(BookMemory.offset(extension()) + OrderExtension.HIDDEN_LOTS, hiddenLots);
+        memory.putLong(BookAllocator.offset(extension()) + OrderExtensionCodec.HIDDEN_LOTS, hiddenLots);
     }
 
     /** Returns the open quantity that is currently displayed. */

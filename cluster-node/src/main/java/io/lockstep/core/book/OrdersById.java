@@ -14,7 +14,7 @@ public final class OrdersById
     private int[] buckets = new int[16_384];
     private int size;
 
-    public OrdersById(final BookMemory memory)
+    public OrdersById(final BookAllocator memory)
     {
         view = memory.newView();
     }

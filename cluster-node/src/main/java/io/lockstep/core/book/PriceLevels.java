@@ -102,7 +102,7 @@ final class PriceLevels
 
         Links at(final int ref)
         {
-            moveTo(BookMemory.offset(ref));
+            moveTo(BookAllocator.offset(ref));
             return this;
         }
 
@@ -139,7 +139,7 @@ final class PriceLevels
 
         Level at(final int ref)
         {
-            moveTo(BookMemory.offset(ref));
+            moveTo(BookAllocator.offset(ref));
             return this;
         }
 

@@ -15,7 +15,7 @@ public final class StopOrderBook implements PriceListener
     private final BookSide rising;
     private final BookSide falling;
     private final Instrument instrument;
-    private final BookMemory memory;
+    private final BookAllocator memory;
     /** Null until the instrument's first trailing stop starts trailing. */
     private TrailingStops trailingBuys;
     private TrailingStops trailingSells;
@@ -24,7 +24,7 @@ public final class StopOrderBook implements PriceListener
     private int lastDue = Order.NONE;
     private final Order neighbour;
 
-    public StopOrderBook(final Instrument instrument, final BookMemory memory)
+    public StopOrderBook(final Instrument instrument, final BookAllocator memory)
     {
         this.instrument = instrument;
         this.memory = memory;

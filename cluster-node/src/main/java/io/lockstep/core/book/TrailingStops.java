@@ -19,7 +19,7 @@ final class TrailingStops
 {
     private static final int NO_ORDER = Order.NONE;
     /** Fields in an order's extension record: its sequence number (0 when not trailing), and its neighbours by age. */
-    private static final int NUMBER = OrderExtension.TRAILING_STATE;
+    private static final int NUMBER = OrderExtensionCodec.TRAILING_STATE;
     private static final int OLDER = NUMBER + 8;
     private static final int YOUNGER = NUMBER + 12;
 
@@ -45,7 +45,7 @@ final class TrailingStops
     /** A conservative bound: no order triggers before the price reaches this value. */
     private long nearestTicks;
 
-    TrailingStops(final boolean isSell, final BookMemory memory)
+    TrailingStops(final boolean isSell, final BookAllocator memory)
     {
         this.isSell = isSell;
         records = memory.records();
@@ -73,7 +73,7 @@ final class TrailingStops
 
     private static long extension(final Order stop)
     {
-        return BookMemory.offset(stop.extension());
+        return BookAllocator.offset(stop.extension());
     }
 
     boolean has(final Order waiting)

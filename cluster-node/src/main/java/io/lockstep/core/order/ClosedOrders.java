@@ -1,6 +1,6 @@
 package io.lockstep.core.order;
 
-import io.lockstep.core.book.BookMemory;
+import io.lockstep.core.book.BookAllocator;
 import io.lockstep.core.book.ClosedOrderRing;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.ReferenceData;
@@ -28,7 +28,7 @@ public final class ClosedOrders
     private static final int BATCH = Math.min(32, CAPACITY);
 
     private final UBSCore ubs;
-    private final BookMemory memory;
+    private final BookAllocator memory;
     private final ClosedOrderRing ring;
     /** Head of each order id hash chain, as a ring position. Positions count from 1, and 0 ends a chain. */
     private final int[] latestById = new int[CAPACITY];
@@ -43,7 +43,7 @@ public final class ClosedOrders
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
-    ClosedOrders(final UBSCore ubs, final ReferenceData referenceData, final BookMemory memory)
+    ClosedOrders(final UBSCore ubs, final ReferenceData referenceData, final BookAllocator memory)
     {
         this.ubs = ubs;
         this.memory = memory;

@@ -1,6 +1,6 @@
 package io.lockstep.core.order;
 
-import io.lockstep.core.book.BookMemory;
+import io.lockstep.core.book.BookAllocator;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.RequestId;
@@ -28,7 +28,7 @@ final class OpenOrderIndex
     private final ClientIdHash hash;
     private final Order view;
 
-    OpenOrderIndex(final BookMemory memory, final ClientIdHash hash)
+    OpenOrderIndex(final BookAllocator memory, final ClientIdHash hash)
     {
         this.hash = hash;
         view = memory.newView();

@@ -1,7 +1,7 @@
 package io.lockstep.core.order;
 
 import io.lockstep.core.book.AccountOrders;
-import io.lockstep.core.book.BookMemory;
+import io.lockstep.core.book.BookAllocator;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.book.OrdersById;
@@ -24,7 +24,7 @@ import io.lockstep.core.ubs.UBSCore;
 public final class OrderRegistry
 {
     private final UBSCore ubs;
-    private final BookMemory memory;
+    private final BookAllocator memory;
     private final OrdersById openById;
     private final AccountOrders byAccount;
     private final ClientIdHash hash = new ClientIdHash();
@@ -33,7 +33,7 @@ public final class OrderRegistry
     private final Order found;
     private int openCount;
 
-    public OrderRegistry(final UBSCore ubs, final ReferenceData referenceData, final BookMemory memory)
+    public OrderRegistry(final UBSCore ubs, final ReferenceData referenceData, final BookAllocator memory)
     {
         this.ubs = ubs;
         this.memory = memory;

@@ -3,7 +3,7 @@ package io.lockstep.node.security;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.service.Principal;
 import io.lockstep.service.Role;
-import io.lockstep.settings.PropertiesText;
+import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.TextFile;
@@ -62,7 +62,7 @@ public final class Principals
         try
         {
             requireSecret(file);
-            return of(PropertiesText.parse(TextFile.read(file)), file);
+            return of(PropertiesParser.parse(TextFile.read(file)), file);
         }
         catch (final IOException ex)
         {
@@ -84,10 +84,10 @@ public final class Principals
         }
     }
 
-    private static Principals of(final List<PropertiesText.Entry> entries, final Path file)
+    private static Principals of(final List<PropertiesParser.Entry> entries, final Path file)
     {
-        final Map<String, Map<String, PropertiesText.Entry>> fieldsById = new TreeMap<>();
-        for (final PropertiesText.Entry entry : entries)
+        final Map<String, Map<String, PropertiesParser.Entry>> fieldsById = new TreeMap<>();
+        for (final PropertiesParser.Entry entry : entries)
         {
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
@@ -109,16 +109,16 @@ public final class Principals
         return principals;
     }
 
-    private void add(final String id, final Map<String, PropertiesText.Entry> fields, final Path file)
+    private void add(final String id, final Map<String, PropertiesParser.Entry> fields, final Path file)
     {
-        final PropertiesText.Entry secret = required(id, "secret", fields, file);
+        final PropertiesParser.Entry secret = required(id, "secret", fields, file);
         final byte[] secretBytes = SECRET.parse(secret.value());
         if (null == secretBytes)
         {
             // Rule.read is not used here, because its error message would quote the secret.
             throw secret.error("must be " + SECRET_WORDING);
         }
-        final PropertiesText.Entry accounts = fields.get("accounts");
+        final PropertiesParser.Entry accounts = fields.get("accounts");
         final String roles = ROLES.read(required(id, "roles", fields, file));
         final String accountIds = null == accounts ? "" : ACCOUNTS.read(accounts);
         final Principal principal;
@@ -143,10 +143,10 @@ public final class Principals
         byId.put(id, new Entry(principal, secretBytes));
     }
 
-    private static PropertiesText.Entry required(
-        final String id, final String field, final Map<String, PropertiesText.Entry> fields, final Path file)
+    private static PropertiesParser.Entry required(
+        final String id, final String field, final Map<String, PropertiesParser.Entry> fields, final Path file)
     {
-        final PropertiesText.Entry entry = fields.get(field);
+        final PropertiesParser.Entry entry = fields.get(field);
         if (null == entry)
         {
             throw new SettingsException("principal." + id + "." + field + ": missing; it is required (" + file + ")");

@@ -22,7 +22,7 @@ public final class SampleOrders
     /** What they trade. */
     public final ReferenceData referenceData = new ReferenceData();
     /** Where they lie. */
-    public final BookMemory memory = new BookMemory(ubs, referenceData);
+    public final BookAllocator memory = new BookAllocator(ubs, referenceData);
     /** What the next one will be; a limit order to buy. */
     public final OrderDraft draft = new OrderDraft();
     private final Order view = memory.newView();

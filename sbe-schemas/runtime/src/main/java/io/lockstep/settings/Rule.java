@@ -186,7 +186,7 @@ public final class Rule<T>
      *
      * @throws SettingsException when the value is invalid.
      */
-    public T read(final PropertiesText.Entry entry)
+    public T read(final PropertiesParser.Entry entry)
     {
         final String typed = entry.value();
         if (null != isKnown && entry.isRemarked() && !ValueSanitizer.withoutComment(typed).equals(typed) &&

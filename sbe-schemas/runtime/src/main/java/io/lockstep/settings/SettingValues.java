@@ -10,15 +10,15 @@ import java.util.Map;
 public final class SettingValues
 {
     private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
-    private final Map<Setting<?>, PropertiesText.Entry> entries = new HashMap<>();
+    private final Map<Setting<?>, PropertiesParser.Entry> entries = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    SettingValues(final Settings settings, final List<PropertiesText.Entry> typed, final String file)
+    SettingValues(final Settings settings, final List<PropertiesParser.Entry> typed, final String file)
     {
         final List<String> errors = new ArrayList<>();
         typed.stream().filter((entry) -> null != settings.findByFormerName(entry.key()))
             .forEach((entry) -> takeFormer(settings.findByFormerName(entry.key()), entry));
-        for (final PropertiesText.Entry entry : typed)
+        for (final PropertiesParser.Entry entry : typed)
         {
             final Setting<?> setting = settings.find(entry.key());
             if (null != setting)
@@ -50,15 +50,15 @@ public final class SettingValues
         }
     }
 
-    private void takeFormer(final Setting<?> successor, final PropertiesText.Entry entry)
+    private void takeFormer(final Setting<?> successor, final PropertiesParser.Entry entry)
     {
         warnings.add(entry.error("was renamed to " + successor.name() + "; the old name still works").getMessage());
         entries.put(successor, entry);
     }
 
-    private void take(final Setting<?> setting, final PropertiesText.Entry entry)
+    private void take(final Setting<?> setting, final PropertiesParser.Entry entry)
     {
-        final PropertiesText.Entry earlier = entries.put(setting, entry);
+        final PropertiesParser.Entry earlier = entries.put(setting, entry);
         if (null != earlier)
         {
             warnings.add(entry.error("is set twice; this value wins").getMessage());
@@ -67,7 +67,7 @@ public final class SettingValues
 
     private Object valueOf(final Setting<?> setting, final String file)
     {
-        final PropertiesText.Entry entry = entries.get(setting);
+        final PropertiesParser.Entry entry = entries.get(setting);
         if (null == entry)
         {
             if (setting.isRequired())
@@ -76,7 +76,7 @@ public final class SettingValues
                     setting.name() + ": missing; it is required" + (file.isEmpty() ? "" : " (" + file + ")"));
             }
             return null == setting.defaultText() ? null : setting.rule().read(
-                new PropertiesText.Entry(setting.name(), setting.defaultText(), "", false));
+                new PropertiesParser.Entry(setting.name(), setting.defaultText(), "", false));
         }
         if (entry.value().isEmpty() && !"".equals(setting.defaultText()))
         {
@@ -110,7 +110,7 @@ public final class SettingValues
     /** Returns an exception for a value that conflicts with other settings. Its message names the key and line. */
     public SettingsException error(final Setting<?> setting, final String message)
     {
-        final PropertiesText.Entry entry = entries.get(setting);
+        final PropertiesParser.Entry entry = entries.get(setting);
         return null == entry ? new SettingsException(setting.name() + ": " + message) : entry.error(message);
     }
 
@@ -125,7 +125,7 @@ public final class SettingValues
     {
         final StringBuilder text = new StringBuilder();
         values.forEach((setting, value) -> text.append(setting.name()).append('=')
-            .append(null == value ? "" : PropertiesText.escape(Rule.print(value))).append('\n'));
+            .append(null == value ? "" : PropertiesParser.escape(Rule.print(value))).append('\n'));
         return text.toString();
     }
 }

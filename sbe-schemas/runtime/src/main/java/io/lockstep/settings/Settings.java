@@ -70,7 +70,7 @@ public final class Settings
     {
         try
         {
-            return new SettingValues(this, PropertiesText.parse(TextFile.read(file)), file.toString());
+            return new SettingValues(this, PropertiesParser.parse(TextFile.read(file)), file.toString());
         }
         catch (final IOException ex)
         {
@@ -85,10 +85,10 @@ public final class Settings
      */
     public SettingValues of(final Properties properties)
     {
-        final List<PropertiesText.Entry> entries = new ArrayList<>();
+        final List<PropertiesParser.Entry> entries = new ArrayList<>();
         for (final String key : new TreeSet<>(properties.stringPropertyNames()))
         {
-            entries.add(new PropertiesText.Entry(key, properties.getProperty(key).strip(), "", false));
+            entries.add(new PropertiesParser.Entry(key, properties.getProperty(key).strip(), "", false));
         }
         return new SettingValues(this, entries, "");
     }

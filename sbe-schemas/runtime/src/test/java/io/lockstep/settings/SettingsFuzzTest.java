@@ -83,14 +83,15 @@ class SettingsFuzzTest
 
     private SettingValues read(final byte[] bytes)
     {
-        return new SettingValues(settings, PropertiesText.parse(TextFile.decode(FILE, bytes)), FILE);
+        return new SettingValues(settings, PropertiesParser.parse(TextFile.decode(FILE, bytes)), FILE);
     }
 
     @Test
     void shouldSplitEntriesAsTheJdkDoes()
     {
         fuzzer("properties", SAMPLE).run(
-            10_000, (bytes) -> orRejected(() -> PropertiesText.parse(TextFile.decode(FILE, bytes))), (bytes, entries) ->
+            10_000, (bytes) ->
+                orRejected(() -> PropertiesParser.parse(TextFile.decode(FILE, bytes))), (bytes, entries) ->
             {
                 if (null != entries)
                 {
@@ -135,7 +136,7 @@ class SettingsFuzzTest
         {
             try
             {
-                return KeyLine.read(Files.write(file, bytes));
+                return KeyFileEntry.read(Files.write(file, bytes));
             }
             catch (final SettingsException ex)
             {
@@ -143,7 +144,7 @@ class SettingsFuzzTest
             }
         }, (bytes, result) ->
         {
-            if (result instanceof KeyLine key)
+            if (result instanceof KeyFileEntry key)
             {
                 accepted.incrementAndGet();
                 final String text = new String(bytes, TextFile.decode(FILE, bytes).charset());

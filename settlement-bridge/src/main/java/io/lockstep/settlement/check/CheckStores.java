@@ -1,6 +1,6 @@
 package io.lockstep.settlement.check;
 
-import io.lockstep.settlement.kafka.NativeCodecs;
+import io.lockstep.settlement.kafka.CodecDirSelector;
 import io.lockstep.settlement.sink.ConfigurationLoader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
@@ -46,7 +46,7 @@ public final class CheckStores
         }
         if (stores.contains("kafka"))
         {
-            NativeCodecs.prepareTool(configuration);
+            CodecDirSelector.prepareTool(configuration);
             new KafkaChecks(configuration, runId, report).run();
         }
         System.exit(report.finish());

@@ -10,7 +10,7 @@ import com.datastax.oss.driver.api.core.metadata.NodeState;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.DdlRunner;
 import io.lockstep.settlement.cql.KeyspaceProvisioner;
-import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.util.HashMap;
@@ -105,7 +105,7 @@ final class CqlChecks
         for (final Node node : changes.liveNodes())
         {
             final Row row =
-                PagedRows.one(session, on(node, "SELECT gossip_generation FROM system.local WHERE key = 'local'"));
+                PagedRowReader.one(session, on(node, "SELECT gossip_generation FROM system.local WHERE key = 'local'"));
             require(null != row && row.getInt(0) > 0,
                 node.getEndPoint() + " has no gossip_generation, so rows lost in its crash would go unnoticed");
         }
@@ -141,7 +141,7 @@ final class CqlChecks
         {
             try
             {
-                PagedRows.all(session, on(node, "SELECT name, value FROM " + table)).stream()
+                PagedRowReader.all(session, on(node, "SELECT name, value FROM " + table)).stream()
                     .filter((row) -> row.getString(0).startsWith("commitlog_sync") && !row.isNull(1))
                     .forEach((row) -> values.put(row.getString(0), row.getString(1).replace("\"", "")));
             }
@@ -211,7 +211,7 @@ final class CqlChecks
             {
                 // Neither statement changes a row.
                 final String row = keyspace + ".schema_version WHERE id = 'check'";
-                PagedRows.one(session, SimpleStatement.newInstance("SELECT version FROM " + row));
+                PagedRowReader.one(session, SimpleStatement.newInstance("SELECT version FROM " + row));
                 session.execute("DELETE FROM " + row);
                 return "this user may read and write keyspace " + keyspace;
             });

@@ -9,7 +9,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.settlement.cql.CqlSchema;
-import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.cql.RetentionValidator;
 import io.lockstep.settlement.cql.RowMapper;
 import io.lockstep.settlement.cql.TableDefinition;
@@ -160,7 +160,7 @@ final class CqlProbes
         requireEqual("second INSERT applied", false, isApplied(insert, "second"));
         requireEqual("UPDATE with the current epoch applied", true, isApplied(update, "third"));
         requireEqual("UPDATE with a stale epoch applied", false, isApplied(update, "fourth"));
-        final Row row = PagedRows.one(session, SimpleStatement.newInstance(
+        final Row row = PagedRowReader.one(session, SimpleStatement.newInstance(
             "SELECT owner FROM " + table + " WHERE id = 'main'").setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL));
         requireEqual("owner in a serial read", "third", null == row ? null : row.getString(0));
         return "compare-and-set and serial read";
@@ -168,7 +168,7 @@ final class CqlProbes
 
     private boolean isApplied(final String statement, final String owner)
     {
-        final Row row = PagedRows.one(session, SimpleStatement.newInstance(statement, owner));
+        final Row row = PagedRowReader.one(session, SimpleStatement.newInstance(statement, owner));
         require(null != row, "no result for " + statement);
         return row.getBoolean("[applied]");
     }
@@ -181,7 +181,7 @@ final class CqlProbes
             Arrays.stream(RecordKind.values()).mapToLong(configuration::cqlRetentionSeconds).max().orElse(0));
         session.execute(prepare("INSERT INTO " + table + " (fee_group_id, instrument_id, event_seq) VALUES (1, 1, 1) " +
             "USING TIMESTAMP ? AND TTL ?").bind(BASE_MICROS, (int)ttlSeconds));
-        final Row row = PagedRows.one(session, SimpleStatement.newInstance(
+        final Row row = PagedRowReader.one(session, SimpleStatement.newInstance(
             "SELECT TTL(event_seq) FROM " + table + " WHERE fee_group_id = 1 AND instrument_id = 1"));
         require(null != row, "a row with a TTL of " + ttlSeconds + " s is gone at once");
         require(Math.abs(ttlSeconds - row.getInt(0)) < TTL_TOLERANCE_SECONDS,
@@ -203,7 +203,7 @@ final class CqlProbes
     private List<List<Object>> rows(final String query, final Object... values)
     {
         final List<List<Object>> rows = new ArrayList<>();
-        for (final Row row : PagedRows.all(
+        for (final Row row : PagedRowReader.all(
             session, SimpleStatement.newInstance(query, values).setPageSize(PAGE_ROWS).setIdempotent(true)))
         {
             final List<Object> cells = new ArrayList<>();

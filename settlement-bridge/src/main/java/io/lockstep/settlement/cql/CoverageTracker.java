@@ -11,13 +11,13 @@ import java.time.Instant;
  */
 public final class CoverageTracker
 {
-    /** The tables of {@link HistoryRows}. */
+    /** The tables of {@link HistoryRowBuilder}. */
     static final String HISTORY = CqlSink.MAIN;
     /** The tables of {@link RowAggregator}. */
     public static final String SUMS = "sums";
     /**
-     * The coverage id of the tables of {@link OrderRows}, and of user_trades. Its history_progress row exists only if
-     * the configuration has ever omitted these tables.
+     * The coverage id of the tables of {@link OrderRowBuilder}, and of user_trades. Its history_progress row exists
+     * only if the configuration has ever omitted these tables.
      */
     public static final String ORDERS = "orders";
     /**

@@ -24,7 +24,7 @@ final class CqlLeaseTable implements LeaseTable
     @Override
     public Writer read(final String id)
     {
-        final Row row = PagedRows.one(session, SimpleStatement.newInstance(
+        final Row row = PagedRowReader.one(session, SimpleStatement.newInstance(
             "SELECT epoch, owner FROM " + table + " WHERE id = ?", id)
             .setIdempotent(true)
             .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL));

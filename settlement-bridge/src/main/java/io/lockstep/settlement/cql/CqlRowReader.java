@@ -57,7 +57,7 @@ final class CqlRowReader implements RowReader
             final Table table = keys.get(i).table();
             try
             {
-                PagedRows.forEach(answers.get(i), (stored) -> rows.add(row(table, stored)));
+                PagedRowReader.forEach(answers.get(i), (stored) -> rows.add(row(table, stored)));
             }
             catch (final QueryValidationException ex)
             {

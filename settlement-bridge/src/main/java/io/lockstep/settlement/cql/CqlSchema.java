@@ -201,7 +201,7 @@ public final class CqlSchema
     private static Map<String, Integer> versions(final CqlSession session, final String keyspace)
     {
         final Map<String, Integer> versions = new HashMap<>();
-        PagedRows.all(session, SimpleStatement.newInstance(
+        PagedRowReader.all(session, SimpleStatement.newInstance(
             "SELECT id, version FROM " + keyspace + '.' + VERSION_TABLE).setIdempotent(true))
             .forEach((row) -> versions.put(row.getString(0), row.getInt(1)));
         return versions;

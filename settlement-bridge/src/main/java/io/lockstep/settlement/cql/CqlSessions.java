@@ -8,8 +8,8 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
-import io.lockstep.settings.KeyLine;
-import io.lockstep.settings.StoreAccess;
+import io.lockstep.settings.KeyFileEntry;
+import io.lockstep.settings.StoreCredentials;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.time.Duration;
@@ -62,8 +62,8 @@ public final class CqlSessions
                 .withBoolean(DefaultDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true)
                 .withBoolean(DefaultDriverOption.REQUEST_WARN_IF_SET_KEYSPACE, false)
                 .build());
-        final StoreAccess access = configuration.cqlAccess();
-        final KeyLine login = access.login();
+        final StoreCredentials access = configuration.cqlAccess();
+        final KeyFileEntry login = access.login();
         if (null != login)
         {
             builder.withAuthCredentials(login.name(), login.secret());

@@ -65,14 +65,14 @@ public final class CqlSink implements EventSink
     private final SettlementConfiguration configuration;
     private final SinkStatus status;
     private final Consumer<FailPoint> failPoints;
-    private final WriterFence fence;
+    private final CqlWriterLease fence;
     private final KeyRange range;
-    private final TradeRows trades;
+    private final TradeRowBuilder trades;
     private final EventView view = new EventView();
     private CqlSession session;
     private StatementRunner runner;
-    private RowStatements statements;
-    private BacklogRows backlogRows;
+    private RowStatementBinder statements;
+    private BacklogRowBuilder backlogRows;
     private EventBacklog backlog;
     private BacklogWriter writer;
     private NodeRestartDetector nodes;
@@ -104,11 +104,11 @@ public final class CqlSink implements EventSink
         final Consumer<FailPoint> failPoints)
     {
         this.range = range;
-        this.trades = new TradeRows(System::currentTimeMillis, range);
+        this.trades = new TradeRowBuilder(System::currentTimeMillis, range);
         this.failPoints = failPoints;
         this.configuration = configuration;
         this.status = status;
-        this.fence = new WriterFence(
+        this.fence = new CqlWriterLease(
             owner, range, configuration.isCqlRangeOwn(range.number()), System::nanoTime);
     }
 
@@ -123,7 +123,7 @@ public final class CqlSink implements EventSink
     {
         session = CqlSessions.open(configuration);
         CqlSchema.apply(session, configuration);
-        statements = new RowStatements(session, configuration);
+        statements = new RowStatementBinder(session, configuration);
         return tryAcquireLease();
     }
 
@@ -164,7 +164,7 @@ public final class CqlSink implements EventSink
         final BacklogWriter started = new BacklogWriter(
             "sink-" + name() + "-backlog", backlog,
             new StatementRunner(session, status, configuration.cqlMaxInFlight(), nodes::isUnchanged), new Backlog());
-        backlogRows = new BacklogRows(configuration, range, statements.copy(), (keys) ->
+        backlogRows = new BacklogRowBuilder(configuration, range, statements.copy(), (keys) ->
         {
             if (!keys.isEmpty())
             {
@@ -207,7 +207,7 @@ public final class CqlSink implements EventSink
     /** Returns the position up to which all rows are acknowledged. */
     public static SinkPosition position(final CqlSession session, final String keyspace)
     {
-        return StoreProgress.position(PagedRows.one(session, SimpleStatement.newInstance(
+        return StoreProgress.position(PagedRowReader.one(session, SimpleStatement.newInstance(
             "SELECT * FROM " + keyspace + ".settlement_progress WHERE id = ?", MAIN).setIdempotent(true)));
     }
 

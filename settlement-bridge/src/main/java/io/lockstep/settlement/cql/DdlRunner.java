@@ -100,7 +100,7 @@ public final class DdlRunner implements AutoCloseable
     public Map<String, Set<String>> columns(final Node node, final String keyspace)
     {
         final Map<String, Set<String>> columns = new HashMap<>();
-        PagedRows.all(session, SimpleStatement.newInstance(
+        PagedRowReader.all(session, SimpleStatement.newInstance(
             "SELECT table_name, column_name FROM system_schema.columns WHERE keyspace_name = ?", keyspace)
             .setNode(node).setIdempotent(true).setConsistencyLevel(ConsistencyLevel.ONE))
             .forEach((row) -> columns.computeIfAbsent(row.getString(0), (table) -> new HashSet<>())

@@ -42,7 +42,7 @@ public final class KeyspaceProvisioner
 
     private Row read(final String keyspace)
     {
-        return PagedRows.one(session, local(
+        return PagedRowReader.one(session, local(
             "SELECT replication, durable_writes FROM system_schema.keyspaces WHERE keyspace_name = ?", keyspace));
     }
 
@@ -95,10 +95,10 @@ public final class KeyspaceProvisioner
         }
     }
 
-    /** ScyllaDB before 2025.4 has no lightweight transactions on tablets, and {@link WriterFence} needs them. */
+    /** ScyllaDB before 2025.4 has no lightweight transactions on tablets, and {@link CqlWriterLease} needs them. */
     private boolean hasTabletsWithoutLwt()
     {
-        final Row node = PagedRows.one(session, local("SELECT * FROM system.local WHERE key = 'local'"));
+        final Row node = PagedRowReader.one(session, local("SELECT * FROM system.local WHERE key = 'local'"));
         if (!node.getColumnDefinitions().contains("supported_features") || node.isNull("supported_features"))
         {
             return false;

@@ -119,7 +119,8 @@ final class NodeRestartDetector
     private static Map<UUID, Integer> generations(final Map<UUID, CompletableFuture<AsyncResultSet>> answers)
     {
         final Map<UUID, Integer> generations = new TreeMap<>();
-        answers.forEach((host, answer) -> PagedRows.forEach(answer, (row) -> generations.put(host, row.getInt(0))));
+        answers.forEach(
+            (host, answer) -> PagedRowReader.forEach(answer, (row) -> generations.put(host, row.getInt(0))));
         return generations;
     }
 }

@@ -62,13 +62,13 @@ public final class RowMapper
     private final EventView view = new EventView();
     private final KeyRange range;
     private final RowBatch rows;
-    private final ReferenceRows reference;
-    private final HistoryRows history;
-    private final OrderRows orders;
+    private final ReferenceRowBuilder reference;
+    private final HistoryRowBuilder history;
+    private final OrderRowBuilder orders;
     private final RowAggregator sums;
-    private final StatisticsRows statistics;
-    private final DepositWithdrawalRows moneyStates;
-    private final TradeRows trades;
+    private final StatisticsRowBuilder statistics;
+    private final MoneyMovementRowBuilder moneyStates;
+    private final TradeRowBuilder trades;
     private final Set<TableGroup> groups;
     private final boolean hasStatistics;
 
@@ -93,15 +93,15 @@ public final class RowMapper
     {
         this.groups = groups;
         hasStatistics = groups.contains(TableGroup.STATISTICS);
-        trades = new TradeRows(wallClockMs, range);
+        trades = new TradeRowBuilder(wallClockMs, range);
         this.range = range;
         rows = new RowBatch(wallClockMs);
-        reference = new ReferenceRows(rows);
-        history = new HistoryRows(rows);
-        orders = new OrderRows(rows, history);
+        reference = new ReferenceRowBuilder(rows);
+        history = new HistoryRowBuilder(rows);
+        orders = new OrderRowBuilder(rows, history);
         sums = new RowAggregator(store, range);
-        statistics = new StatisticsRows(rows, sums);
-        moneyStates = new DepositWithdrawalRows(rows, store, range);
+        statistics = new StatisticsRowBuilder(rows, sums);
+        moneyStates = new MoneyMovementRowBuilder(rows, store, range);
     }
 
     /**

@@ -40,7 +40,7 @@ final class StoreProgress
     private static Map<String, Row> rows(final CqlSession session, final String table)
     {
         final Map<String, Row> rows = new HashMap<>();
-        PagedRows.all(session, SimpleStatement.newInstance("SELECT * FROM " + table).setIdempotent(true))
+        PagedRowReader.all(session, SimpleStatement.newInstance("SELECT * FROM " + table).setIdempotent(true))
             .forEach((row) -> rows.put(row.getString("id"), row));
         return rows;
     }

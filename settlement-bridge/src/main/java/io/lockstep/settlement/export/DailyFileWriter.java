@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class DailyFileWriter implements AutoCloseable
 {
     private final Path directory;
-    private final DayExport.Kind kind;
+    private final DailyExporter.Kind kind;
     private final ExportOptions options;
     private LocalDate day;
     private DigestOutputStream out;
@@ -35,7 +35,7 @@ final class DailyFileWriter implements AutoCloseable
     }
 
     /** Creates the directory if it is missing. */
-    DailyFileWriter(final Path directory, final DayExport.Kind kind, final ExportOptions options) throws IOException
+    DailyFileWriter(final Path directory, final DailyExporter.Kind kind, final ExportOptions options) throws IOException
     {
         this.directory = Files.createDirectories(directory);
         this.kind = kind;
@@ -57,7 +57,7 @@ final class DailyFileWriter implements AutoCloseable
         firstHash = last.chainHash;
         lineCount = 0;
         out = new DigestOutputStream(Files.newOutputStream(file(".part")), sha256());
-        if (DayExport.Kind.TRADES == kind)
+        if (DailyExporter.Kind.TRADES == kind)
         {
             write(TradeRecordMapper.HEADER);
         }
@@ -70,7 +70,7 @@ final class DailyFileWriter implements AutoCloseable
 
     void line(final String line) throws IOException
     {
-        if (DayExport.Kind.ORDER_BOOK != kind)
+        if (DailyExporter.Kind.ORDER_BOOK != kind)
         {
             write(line);
         }
@@ -95,12 +95,12 @@ final class DailyFileWriter implements AutoCloseable
         {
             return;
         }
-        if (DayExport.Kind.ORDER_BOOK == kind && lineCount > 0)
+        if (DailyExporter.Kind.ORDER_BOOK == kind && lineCount > 0)
         {
             write(Auth118Encoder.DOCUMENT_END);
         }
         out.close();
-        final boolean hasOrders = DayExport.Kind.ORDER_RECORDS == kind || DayExport.Kind.ORDER_BOOK == kind;
+        final boolean hasOrders = DailyExporter.Kind.ORDER_RECORDS == kind || DailyExporter.Kind.ORDER_BOOK == kind;
         final String digest = HexFormat.of().formatHex(out.getMessageDigest().digest());
         Files.move(file(".part"), file(""), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(file(".proof"), """

@@ -7,7 +7,7 @@ import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.ClusterEventSource;
 import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.MediaDriverLauncher;
-import io.lockstep.settlement.verify.ArchivedNode;
+import io.lockstep.settlement.verify.NodeArchiveReader;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.TimeUnit;
@@ -114,7 +114,7 @@ public final class EventReplayer implements AutoCloseable
         {
             try
             {
-                end = Math.max(end, new ArchivedNode(archive, configuration.clusterEgressHost(),
+                end = Math.max(end, new NodeArchiveReader(archive, configuration.clusterEgressHost(),
                     configuration.clusterKeyFile(), aeronDir).recordedPosition());
             }
             catch (final Exception ex)

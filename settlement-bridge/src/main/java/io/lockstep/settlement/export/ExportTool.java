@@ -59,7 +59,7 @@ public final class ExportTool
 
     private static int run(final String... args) throws Exception
     {
-        final DayExport.Kind kind = 0 == args.length ? null : kind(args[0]);
+        final DailyExporter.Kind kind = 0 == args.length ? null : kind(args[0]);
         if (null != kind && args.length >= 5 && args.length <= 8)
         {
             final SettlementConfiguration configuration = SettlementConfiguration.load(Path.of(args[1]));
@@ -87,9 +87,10 @@ public final class ExportTool
         return EXIT_USAGE;
     }
 
-    private static DayExport.Kind kind(final String word)
+    private static DailyExporter.Kind kind(final String word)
     {
-        return Arrays.stream(DayExport.Kind.values()).filter((kind) -> kind.word.equals(word)).findFirst().orElse(null);
+        return Arrays.stream(DailyExporter.Kind.values()).filter((kind) -> kind.word.equals(word)).findFirst()
+            .orElse(null);
     }
 
     private static LocalDate day(final String name, final String text)
@@ -115,14 +116,14 @@ public final class ExportTool
 
     private static void export(
         final SettlementConfiguration configuration,
-        final DayExport.Kind kind,
+        final DailyExporter.Kind kind,
         final Path directory,
         final ExportOptions options,
         final LocalDate from,
         final LocalDate to,
         final long lastSeq) throws Exception
     {
-        try (DayExport export = new DayExport(kind, directory, options, from, to, lastSeq);
+        try (DailyExporter export = new DailyExporter(kind, directory, options, from, to, lastSeq);
             EventReplayer history = new EventReplayer(configuration))
         {
             history.read(export);
@@ -134,7 +135,7 @@ public final class ExportTool
     {
         final Properties stated = read(proof);
         final String name = stated.getProperty("file", "");
-        final DayExport.Kind kind = Arrays.stream(DayExport.Kind.values())
+        final DailyExporter.Kind kind = Arrays.stream(DailyExporter.Kind.values())
             .filter((each) -> name.matches(each.word + "-\\d{4}-\\d{2}-\\d{2}" + each.ending.replace(".", "\\.")))
             .findFirst()
             .orElseThrow(() -> new ConfigurationException(proof + ": must be the .proof file of an export"));

@@ -1,7 +1,7 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settings.KeyLine;
-import io.lockstep.settings.StoreAccess;
+import io.lockstep.settings.KeyFileEntry;
+import io.lockstep.settings.StoreCredentials;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
@@ -63,9 +63,10 @@ public final class KafkaClients
             ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     }
 
-    private static void secure(final Map<String, Object> settings, final StoreAccess access, final String mechanism)
+    private static void secure(
+        final Map<String, Object> settings, final StoreCredentials access, final String mechanism)
     {
-        final KeyLine login = access.login();
+        final KeyFileEntry login = access.login();
         settings.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
             (null == login ? "" : "SASL_") + (access.isEncrypted() ? "SSL" : "PLAINTEXT"));
         if (null != login)

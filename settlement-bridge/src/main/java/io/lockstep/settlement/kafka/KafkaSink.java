@@ -71,7 +71,7 @@ public final class KafkaSink implements EventSink
     private final String owner;
     private final EventView view = new EventView();
     private final ReferenceData referenceData = new ReferenceData();
-    private final BalanceEventJson json = new BalanceEventJson();
+    private final BalanceEventEncoder json = new BalanceEventEncoder();
     private final List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
     private WriterLease lease;
     private byte[] chainIdText;

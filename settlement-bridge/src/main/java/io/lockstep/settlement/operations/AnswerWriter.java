@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  * request.
  * <p>
  * A Kafka transaction would show aborted answers to consumers with the default isolation level. Instead, an {@link
- * AnswerIntent} is committed before the answers are sent. When a partition changes owner, the consumer group's
+ * AnswerOffsetMetadata} is committed before the answers are sent. When a partition changes owner, the consumer group's
  * generation fences the former owner's commits, and the topic's timestamp limit fences the former owner's late answers.
  * A new owner that finds an intent reads the answers that arrived, and skips their requests. Single-threaded.
  */
@@ -73,11 +73,11 @@ final class AnswerWriter implements AutoCloseable
     private static final class Unfinished
     {
         private final long position;
-        private final AnswerIntent intent;
+        private final AnswerOffsetMetadata intent;
         /** Offsets of the answered records; null until the results topic has been read. */
         private NavigableSet<Long> answered;
 
-        private Unfinished(final long position, final AnswerIntent intent)
+        private Unfinished(final long position, final AnswerOffsetMetadata intent)
         {
             this.position = position;
             this.intent = intent;
@@ -112,7 +112,7 @@ final class AnswerWriter implements AutoCloseable
     /** @param committed the partition's committed offset, or null. */
     void onAssigned(final TopicPartition partition, final OffsetAndMetadata committed)
     {
-        final AnswerIntent intent = null == committed ? null : AnswerIntent.parse(committed.metadata());
+        final AnswerOffsetMetadata intent = null == committed ? null : AnswerOffsetMetadata.parse(committed.metadata());
         unfinished.compute(partition, (key, old) -> null == intent ? null : new Unfinished(committed.offset(), intent));
     }
 
@@ -192,7 +192,8 @@ final class AnswerWriter implements AutoCloseable
             final long oldestMs = null == earlier ? timestampMs : Math.min(timestampMs, earlier.intent.oldestMs());
             final long newestMs = null == earlier ? timestampMs : Math.max(timestampMs, earlier.intent.newestMs());
             before.put(partition, new OffsetAndMetadata(
-                its.get(0).offset(), new AnswerIntent(oldestMs, newestMs, next.offset(), its.size()).metadata()));
+                its.get(0).offset(),
+                new AnswerOffsetMetadata(oldestMs, newestMs, next.offset(), its.size()).metadata()));
             after.put(partition, next);
             // The earlier session may have answered records beyond this batch. If so, keep an intent in the committed
             // offset, so that those records are not answered again.
@@ -200,7 +201,7 @@ final class AnswerWriter implements AutoCloseable
             {
                 unfinished.put(partition, earlier);
                 after.put(partition, new OffsetAndMetadata(next.offset(), next.leaderEpoch(),
-                    new AnswerIntent(oldestMs, newestMs, next.offset(), 0).metadata()));
+                    new AnswerOffsetMetadata(oldestMs, newestMs, next.offset(), 0).metadata()));
             }
         }
         failPoints.accept(FailPoint.OPERATIONS_APPLIED);

@@ -196,7 +196,7 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         final byte[] key = null == operation ?
             truncated(source.key()) : Long.toString(operation.userId()).getBytes(StandardCharsets.US_ASCII);
         return new AnswerWriter.Answer(source, key,
-            AnswerJson.encode(source.partition(), source.offset(), task.requestId(), operation, task.answer()));
+            AnswerEncoder.encode(source.partition(), source.offset(), task.requestId(), operation, task.answer()));
     }
 
     private static byte[] truncated(final byte[] key)

@@ -6,7 +6,7 @@ import io.lockstep.settings.Setting;
 import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
-import io.lockstep.settings.StoreAccess;
+import io.lockstep.settings.StoreCredentials;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public final class SettlementConfiguration
         KEYS.addRequired("journal.dir", Rule.path(), "directory of the event journal, a cache that may be deleted");
     private static final Setting<List<Endpoint>> KAFKA_BOOTSTRAP =
         KEYS.add("kafka.bootstrap", Rule.endpoints(), "127.0.0.1:9093", "Kafka bootstrap brokers");
-    private static final StoreAccess.Keys KAFKA_ACCESS = new StoreAccess.Keys(KEYS, "kafka");
+    private static final StoreCredentials.Keys KAFKA_ACCESS = new StoreCredentials.Keys(KEYS, "kafka");
     private static final Setting<SaslMechanism> KAFKA_SASL_MECHANISM = KEYS.add(
         "kafka.sasl.mechanism", Rule.choice(SaslMechanism.class), "scram_sha_512",
         "SASL mechanism for the credentials in kafka.key.file");
@@ -73,7 +73,7 @@ public final class SettlementConfiguration
         "minimum interval between batches that are not full; a longer one trades latency for less load");
     private static final Setting<List<Endpoint>> CQL_CONTACT =
         KEYS.add("cql.contact", Rule.endpoints(), "127.0.0.1:9042", "contact points of the CQL store");
-    private static final StoreAccess.Keys CQL_ACCESS = new StoreAccess.Keys(KEYS, "cql");
+    private static final StoreCredentials.Keys CQL_ACCESS = new StoreCredentials.Keys(KEYS, "cql");
     private static final Setting<String> CQL_DATACENTER =
         KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "local data centre of the CQL driver");
     private static final Setting<String> CQL_KEYSPACE = KEYS.add(
@@ -123,8 +123,8 @@ public final class SettlementConfiguration
         "verify.wait.ms", Rule.number(0, 3_600_000, "ms"), "30000", "how long verify waits for the sinks to catch up");
 
     private final SettingValues values;
-    private final StoreAccess kafkaAccess;
-    private final StoreAccess cqlAccess;
+    private final StoreCredentials kafkaAccess;
+    private final StoreCredentials cqlAccess;
 
     private enum SaslMechanism
     {
@@ -253,7 +253,7 @@ public final class SettlementConfiguration
         return list(KAFKA_BOOTSTRAP);
     }
 
-    public StoreAccess kafkaAccess()
+    public StoreCredentials kafkaAccess()
     {
         return kafkaAccess;
     }
@@ -264,7 +264,7 @@ public final class SettlementConfiguration
         return values.get(KAFKA_SASL_MECHANISM).name().replace('_', '-');
     }
 
-    public StoreAccess cqlAccess()
+    public StoreCredentials cqlAccess()
     {
         return cqlAccess;
     }

@@ -26,7 +26,7 @@ final class NodesCheck
     private static final long IDLE_NS = 200_000;
 
     private final Check agree = new Check("nodes agree");
-    private final Map<Integer, RecordedNode> nodes = new TreeMap<>();
+    private final Map<Integer, NodeEventSource> nodes = new TreeMap<>();
     private final Map<Integer, StreamCheck> streams = new LinkedHashMap<>();
     private final EventView view = new EventView();
     private final Set<Integer> leftOut;
@@ -38,10 +38,10 @@ final class NodesCheck
     private long position;
     private EventModel model = new EventModel();
     private StreamCheck truth;
-    private RecordedNode truthNode;
+    private NodeEventSource truthNode;
 
     /** Reads the whole stream as one range. */
-    NodesCheck(final List<? extends RecordedNode> all, final Set<Integer> leftOut, final long silenceNs)
+    NodesCheck(final List<? extends NodeEventSource> all, final Set<Integer> leftOut, final long silenceNs)
     {
         this(all, leftOut, silenceNs, Long.MAX_VALUE, Long.MAX_VALUE, (text) ->
         {
@@ -57,7 +57,7 @@ final class NodesCheck
      * @param progress called for each event read.
      */
     NodesCheck(
-        final List<? extends RecordedNode> all,
+        final List<? extends NodeEventSource> all,
         final Set<Integer> leftOut,
         final long silenceNs,
         final long rangeBytes,
@@ -133,7 +133,7 @@ final class NodesCheck
 
     private void read(final int id, final StreamCheck stream, final long mark)
     {
-        final RecordedNode node = nodes.get(id);
+        final NodeEventSource node = nodes.get(id);
         final boolean isFirst = null == truth;
         final EventModel ownModel = isFirst ? new EventModel() : stream == truth ? model : null;
         final boolean[] isDone = {false};

@@ -8,7 +8,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
-import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.nio.ByteBuffer;
@@ -79,7 +79,7 @@ public final class StoreReader implements AutoCloseable
     {
         try
         {
-            final AsyncResultSet page = PagedRows.await(session.executeAsync(
+            final AsyncResultSet page = PagedRowReader.await(session.executeAsync(
                 SimpleStatement.newInstance("SELECT * FROM " + keyspace + "." + table).setPagingState(pagingState)
                 .setPageSize(pageSize).setTimeout(TIMEOUT).setIdempotent(true)));
             pageSize = Math.min(PAGE_SIZE, pageSize + MIN_PAGE_SIZE);

@@ -41,7 +41,7 @@ public final class Verify
         final SettlementConfiguration configuration = commandLine.configuration();
         stores = new StoreVerifier(configuration, result);
         nodes = new NodesCheck(Arrays.stream(configuration.clusterArchives().split(","))
-            .map((archive) -> new ArchivedNode(
+            .map((archive) -> new NodeArchiveReader(
                 archive.strip(), configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir)).toList(),
             commandLine.leftOut(), NODE_SILENCE_NS, EventRangeSizer.rangeBytes(Runtime.getRuntime().maxMemory()),
             commandLine.lastSeq(), this::printProgress);

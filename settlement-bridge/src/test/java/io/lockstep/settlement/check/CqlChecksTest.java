@@ -2,7 +2,7 @@ package io.lockstep.settlement.check;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
-import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.cql.ScyllaDialect;
 import io.lockstep.settlement.cql.ScyllaProxy;
 import io.lockstep.settlement.cql.SecuredStore;
@@ -49,7 +49,7 @@ class CqlChecksTest
         for (final String names : List.of(
             "keyspace_name FROM system_schema.keyspaces", "table_name FROM system_schema.tables"))
         {
-            assertEquals(List.of(), PagedRows.all(store.admin(), SimpleStatement.newInstance("SELECT " + names))
+            assertEquals(List.of(), PagedRowReader.all(store.admin(), SimpleStatement.newInstance("SELECT " + names))
                 .stream().map((row) -> row.getString(0)).filter((name) -> name.contains("lockstep_check")).toList());
         }
     }

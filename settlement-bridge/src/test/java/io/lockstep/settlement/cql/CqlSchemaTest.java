@@ -101,7 +101,8 @@ class CqlSchemaTest
             createVersionTable(configuration);
             try (CqlSession gateway = CqlSessions.open(store.direct(GATEWAY, "granted")))
             {
-                assertNull(PagedRows.one(gateway, SimpleStatement.newInstance("SELECT * FROM granted.schema_version")));
+                assertNull(
+                    PagedRowReader.one(gateway, SimpleStatement.newInstance("SELECT * FROM granted.schema_version")));
             }
         }
         assertAgreementAfterEachChange(dialect.queries());
@@ -203,7 +204,7 @@ class CqlSchemaTest
         createVersionTable(
             store.direct(CREATOR, "no_tablets", "cql.keyspace.options", "AND tablets={'enabled':false}"));
         assertNull(
-            PagedRows.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM no_tablets.schema_version")));
+            PagedRowReader.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM no_tablets.schema_version")));
     }
 
     @Test
@@ -227,7 +228,8 @@ class CqlSchemaTest
                 store.through(proxy, BRIDGE, "retained", "cql.retention.money.days", "7300"));
         }
         assertTrue(dialect.queries().stream().anyMatch((query) -> query.contains("USING TTL 630720000")));
-        assertNull(PagedRows.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM retained.schema_version")));
+        assertNull(
+            PagedRowReader.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM retained.schema_version")));
     }
 
     @Test

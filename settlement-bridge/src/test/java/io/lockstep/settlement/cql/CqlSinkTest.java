@@ -141,7 +141,7 @@ class CqlSinkTest
     {
         try (CqlSession session = CqlSessions.open(configuration))
         {
-            return PagedRows.one(session, SimpleStatement.newInstance("SELECT event_seq FROM " +
+            return PagedRowReader.one(session, SimpleStatement.newInstance("SELECT event_seq FROM " +
                 configuration.cqlKeyspace() + ".settlement_progress WHERE id = ?", id)).getLong(0);
         }
     }
@@ -201,7 +201,7 @@ class CqlSinkTest
                 1001, HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1), new Dropped(events.get(0).chainId(), 1, 0));
             for (final Table table : Table.values())
             {
-                final boolean isEmpty = null == PagedRows.one(
+                final boolean isEmpty = null == PagedRowReader.one(
                     session, SimpleStatement.newInstance("SELECT * FROM lean." + table.cqlName() + " LIMIT 1"));
                 assertEquals(lean.cqlOmittedGroups().contains(table.group()), isEmpty, table.cqlName());
             }

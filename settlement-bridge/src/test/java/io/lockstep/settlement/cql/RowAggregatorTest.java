@@ -263,7 +263,7 @@ class RowAggregatorTest
         final RowsInMemory store = new RowsInMemory();
         final RowMapper mapper = new RowMapper(System::currentTimeMillis, store, KeyRange.ALL);
         stream.events().forEach((event) -> mapper.map(List.of(event)).forEach(store::write));
-        final int month = StatisticsRows.month(timeOf(stream.events().get(0)));
+        final int month = StatisticsRowBuilder.month(timeOf(stream.events().get(0)));
         assertEquals(Set.of("DEPOSIT DONE 1000000000000", "WITHDRAWAL DONE 5", "WITHDRAWAL RELEASED 6",
             "WITHDRAWAL HELD 7", "WITHDRAWAL DONE 8", "WITHDRAWAL HELD 10"),
             Set.copyOf(store.read(List.of(RowKey.of(Table.DEPOSITS_AND_WITHDRAWALS, 1001L, month))).stream()

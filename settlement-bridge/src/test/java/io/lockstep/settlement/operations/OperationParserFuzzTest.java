@@ -82,7 +82,8 @@ class OperationParserFuzzTest
         final UnreadableOperationException ex = (UnreadableOperationException)result;
         assertTrue(null == expected || !hasValidId(tree.path("data").path("request_id")), ex.getMessage());
         final byte[] answer =
-            AnswerJson.encode(0, 0, reader.requestId(), null, OperationAnswer.rejected(ex.code(), ex.getMessage(), 0));
+            AnswerEncoder.encode(
+                0, 0, reader.requestId(), null, OperationAnswer.rejected(ex.code(), ex.getMessage(), 0));
         assertTrue(answer.length <= MAX_ANSWER_BYTES, answer.length + " bytes of answer");
         assertFalse(TREES.readTree(answer).get("success").booleanValue());
         assertEquals(ex.getMessage(), TREES.readTree(answer).get("message").textValue());

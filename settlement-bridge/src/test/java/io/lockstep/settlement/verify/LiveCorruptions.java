@@ -5,7 +5,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSessions;
-import io.lockstep.settlement.cql.PagedRows;
+import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.SettlementEvent;
 
@@ -88,7 +88,7 @@ public final class LiveCorruptions
 
     private List<Row> select(final String query)
     {
-        return PagedRows.all(session, SimpleStatement.newInstance(query));
+        return PagedRowReader.all(session, SimpleStatement.newInstance(query));
     }
 
     /** Changes these columns in one row of their table, and returns the repair. */

@@ -31,7 +31,7 @@ class NodesCheckTest
     private final FakeNode[] nodes = {new FakeNode(EVENTS), new FakeNode(EVENTS), new FakeNode(EVENTS)};
 
     /** Gives the events that it has, and may get more while it is read. */
-    private final class FakeNode implements RecordedNode
+    private final class FakeNode implements NodeEventSource
     {
         private int recorded;
         private int recordedLater;

@@ -7,7 +7,7 @@ import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.client.event.ReferenceData;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.TestConfiguration;
-import io.lockstep.settlement.kafka.BalanceEventJson;
+import io.lockstep.settlement.kafka.BalanceEventEncoder;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -67,7 +67,7 @@ final class VerifiedSystem
         try
         {
             return JSON.readerForMapOf(Object.class)
-                .readValue(new BalanceEventJson().encode(leg, new ReferenceData.Asset(leg.assetId(), 8, code)));
+                .readValue(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(leg.assetId(), 8, code)));
         }
         catch (final IOException ex)
         {

@@ -46,7 +46,7 @@ import java.util.concurrent.Callable;
         ""})
 public final class BenchCore implements Callable<Integer>
 {
-    private static final String[] TIMED_STREAMS = {StreamLibrary.GIVEN, "pairs-100", "deep-1m", "trade-heavy"};
+    private static final String[] TIMED_STREAMS = {WorkloadRepository.GIVEN, "pairs-100", "deep-1m", "trade-heavy"};
 
     /** The selectable parts of the benchmark. */
     enum Part
@@ -148,9 +148,10 @@ public final class BenchCore implements Callable<Integer>
     private void measure(final Results results) throws IOException
     {
         final int feature = feature();
-        final JavaCommands java = new JavaCommands(javaHome.resolve("bin").resolve("java").toString(), feature,
+        final EngineCommandFactory java =
+            new EngineCommandFactory(javaHome.resolve("bin").resolve("java").toString(), feature,
             exchangeCoreClasspath, Files.createDirectories(work.resolve("tmp").toAbsolutePath()));
-        try (StreamLibrary streams = new StreamLibrary(java, work.resolve("streams"), given))
+        try (WorkloadRepository streams = new WorkloadRepository(java, work.resolve("streams"), given))
         {
             final MeasurementRunner measurements =
                 new MeasurementRunner(java, feature, streams, results, warmUpCount, roundCount, System.err);
@@ -162,7 +163,7 @@ public final class BenchCore implements Callable<Integer>
         }
     }
 
-    private void measure(final Part part, final MeasurementRunner measurements, final StreamLibrary streams)
+    private void measure(final Part part, final MeasurementRunner measurements, final WorkloadRepository streams)
         throws IOException
     {
         final String name = part.key();
@@ -184,12 +185,12 @@ public final class BenchCore implements Callable<Integer>
         }
     }
 
-    private static String[] streamsOf(final Part part, final StreamLibrary streams)
+    private static String[] streamsOf(final Part part, final WorkloadRepository streams)
     {
         return switch (part)
         {
             case DEPTH, DISTANCE, INSTRUMENTS, SWEEP -> streams.names(part.key()).toArray(String[]::new);
-            case LATENCY, PROFILE -> new String[]{StreamLibrary.GIVEN, "deep-1m"};
+            case LATENCY, PROFILE -> new String[]{WorkloadRepository.GIVEN, "deep-1m"};
             default -> TIMED_STREAMS;
         };
     }
@@ -208,7 +209,7 @@ public final class BenchCore implements Callable<Integer>
         };
     }
 
-    private List<String> wanted(final StreamLibrary streams, final String... names)
+    private List<String> wanted(final WorkloadRepository streams, final String... names)
     {
         return Arrays.stream(names)
             .filter(streams::has)

@@ -1,7 +1,7 @@
 package io.lockstep.benchmarks.compare;
 
+import io.lockstep.benchmarks.replay.EngineRequestLoop;
 import io.lockstep.benchmarks.replay.RunTimer;
-import io.lockstep.benchmarks.replay.WorkerLoop;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A child process that runs a {@link WorkerLoop} and idles between requests. Single-threaded. */
+/** A child process that runs a {@link EngineRequestLoop} and idles between requests. Single-threaded. */
 final class EngineProcess implements AutoCloseable
 {
     private static final long END_TIMEOUT_S = 30;
@@ -33,7 +33,7 @@ final class EngineProcess implements AutoCloseable
         process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         in = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         out = process.inputReader(StandardCharsets.UTF_8);
-        while (!WorkerLoop.READY.equals(readLine()))
+        while (!EngineRequestLoop.READY.equals(readLine()))
         {
             // Skip any output of libraries before the ready line.
         }

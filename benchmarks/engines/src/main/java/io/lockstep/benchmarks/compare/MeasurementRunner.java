@@ -25,9 +25,9 @@ final class MeasurementRunner
     private static final String HEAP = "2g";
     private static final int PROFILED_RUNS = 20;
 
-    private final JavaCommands java;
+    private final EngineCommandFactory java;
     private final int feature;
-    private final StreamLibrary streams;
+    private final WorkloadRepository streams;
     private final Results results;
     private final int warmUpCount;
     private final int roundCount;
@@ -40,9 +40,9 @@ final class MeasurementRunner
      * @param progress receives progress lines for the user.
      */
     MeasurementRunner(
-        final JavaCommands java,
+        final EngineCommandFactory java,
         final int feature,
-        final StreamLibrary streams,
+        final WorkloadRepository streams,
         final Results results,
         final int warmUpCount,
         final int roundCount,

@@ -50,7 +50,7 @@ final class BookReplay
         }
         result.checked(1);
         final List<String> expected = ExpectedValues.readLines(expectedFile);
-        final CanonicalLines lines = translation.lines();
+        final BookOutputFormatter lines = translation.lines();
         for (int i = 0; i < Math.max(expected.size(), lines.count()); i++)
         {
             final String expectedLine = i < expected.size() ? expected.get(i) : "nothing";

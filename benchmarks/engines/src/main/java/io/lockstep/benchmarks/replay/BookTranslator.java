@@ -19,7 +19,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
  * Translates {@link BookMessages} into Lockstep commands by running them once through the core, and records the outcome
- * as {@link CanonicalLines}. The format has no users, so orders are spread over accounts by order id.
+ * as {@link BookOutputFormatter}. The format has no users, so orders are spread over accounts by order id.
  */
 final class BookTranslator extends NoEvents
 {
@@ -32,7 +32,7 @@ final class BookTranslator extends NoEvents
 
     private final BookMessages messages;
     private final BookMarket market;
-    private final CanonicalLines lines = new CanonicalLines();
+    private final BookOutputFormatter lines = new BookOutputFormatter();
     private final PreparedCommands prepared = new PreparedCommands();
     private final ExchangeStateMachine machine = new ExchangeStateMachine(this);
     private final UnknownOrderChecker unknownOrders = new UnknownOrderChecker(machine);
@@ -225,7 +225,7 @@ final class BookTranslator extends NoEvents
         rejectCode = code;
     }
 
-    CanonicalLines lines()
+    BookOutputFormatter lines()
     {
         return lines;
     }

@@ -14,7 +14,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
-import io.lockstep.service.EncodedEvents;
+import io.lockstep.service.EventEncoderFixture;
 
 import java.io.PrintStream;
 
@@ -39,7 +39,7 @@ public final class CapacityRun
     private static final long TIME_STEP_NS = 100;
     private static final long MEGABYTE = 1 << 20;
 
-    private final EncodedEvents events = new EncodedEvents();
+    private final EventEncoderFixture events = new EventEncoderFixture();
     private final ExchangeStateMachine machine = new ExchangeStateMachine(events.listener());
     private final PlaceOrder place = new PlaceOrder();
     private final OrderReference cancel = new OrderReference();

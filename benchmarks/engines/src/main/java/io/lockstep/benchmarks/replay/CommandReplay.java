@@ -41,7 +41,7 @@ final class CommandReplay
             result.differs(file + ": " + translation.rejection());
             return;
         }
-        final StreamState state = new StreamState(stream, translation, digests, hasTables());
+        final FinalStateCollector state = new FinalStateCollector(stream, translation, digests, hasTables());
         addHeader(result.values());
         recorder.addTo(result.values());
         state.addTo(result.values());
@@ -70,7 +70,7 @@ final class CommandReplay
         values.put("symbols", Integer.toString(stream.symbolCount()));
     }
 
-    private void compare(final ExpectedValues values, final ExpectedEvents events, final StreamState state)
+    private void compare(final ExpectedValues values, final ExpectedEvents events, final FinalStateCollector state)
         throws IOException
     {
         // Compare events and tables first: they locate a difference, whereas a digest only detects it.

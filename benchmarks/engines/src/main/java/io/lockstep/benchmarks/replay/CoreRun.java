@@ -6,7 +6,7 @@ import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.Trade;
 import io.lockstep.core.types.RejectCode;
-import io.lockstep.service.EncodedEvents;
+import io.lockstep.service.EventEncoderFixture;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ final class CoreRun implements TimedRun
     private final InstrumentRules rules;
     private final CoreMode mode;
     private Path folder;
-    private EncodedEvents encoded;
+    private EventEncoderFixture encoded;
     private ExchangeStateMachine machine;
     private TradeCounter counter;
     private long notAppliedCount;
@@ -66,7 +66,7 @@ final class CoreRun implements TimedRun
         notAppliedCount = 0;
         machine = null;
         counter = new TradeCounter();
-        encoded = CoreMode.UNHEARD == mode ? null : new EncodedEvents(newFolder());
+        encoded = CoreMode.UNHEARD == mode ? null : new EventEncoderFixture(newFolder());
         final ExchangeEvents events = null == encoded ? counter : encoded.listener();
         machine = new ExchangeStateMachine(events);
         if (null != encoded)

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * The {@link WorkerLoop} process for Lockstep's core. It verifies the stream's expected results before timing it. The
- * arguments are the {@link CoreMode} and the stream file.
+ * The {@link EngineRequestLoop} process for Lockstep's core. It verifies the stream's expected results before timing
+ * it. The arguments are the {@link CoreMode} and the stream file.
  */
 public final class CoreWorker
 {
@@ -24,14 +24,14 @@ public final class CoreWorker
         }
         final long[] commands = replay.translation().prepared().toArray();
         final int benchStart = replay.translation().benchStart();
-        if (InstrumentRules.FULL != IsolatedCore.fittingRules(commands, benchStart, streamFile))
+        if (InstrumentRules.FULL != IsolatedCoreRunner.fittingRules(commands, benchStart, streamFile))
         {
             throw new IllegalStateException("fees or filters reject a command of " + streamFile);
         }
-        try (IsolatedCore core = new IsolatedCore(commands, benchStart, streamFile,
+        try (IsolatedCoreRunner core = new IsolatedCoreRunner(commands, benchStart, streamFile,
             CoreMode.valueOf(arguments[0].toUpperCase(Locale.ROOT)), InstrumentRules.FULL))
         {
-            WorkerLoop.serve(core);
+            EngineRequestLoop.serve(core);
         }
     }
 }

@@ -14,7 +14,7 @@ interface ReplayMarket
     {
         final ByteBuffer buffer = StreamFiles.map(streamFile);
         return CommandStream.MAGIC == buffer.getLong(0) ?
-            new StreamMarket(new CommandStream(streamFile, buffer)) :
+            new StreamSymbolMapper(new CommandStream(streamFile, buffer)) :
             new BookMarket(new BookMessages(streamFile, buffer));
     }
 

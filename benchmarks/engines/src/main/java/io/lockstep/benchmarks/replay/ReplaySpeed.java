@@ -35,10 +35,10 @@ final class ReplaySpeed
         throws IOException
     {
         final long[] words = commands.toArray();
-        final InstrumentRules rules = IsolatedCore.fittingRules(words, benchStart, streamFile);
+        final InstrumentRules rules = IsolatedCoreRunner.fittingRules(words, benchStart, streamFile);
         final double[] nsPerCommand = new double[runCount];
         Map<String, String> run = Map.of();
-        try (IsolatedCore core = new IsolatedCore(words, benchStart, streamFile, CoreMode.CORE, rules))
+        try (IsolatedCoreRunner core = new IsolatedCoreRunner(words, benchStart, streamFile, CoreMode.CORE, rules))
         {
             for (int i = -warmUpCount; i < runCount; i++)
             {

@@ -25,7 +25,7 @@ final class StreamTranslator
     private static final long FIRST_ACCOUNT_ID = 2;
 
     private final CommandStream stream;
-    private final StreamMarket market;
+    private final StreamSymbolMapper market;
     private final ExchangeCoreLedger ledger;
     private final StreamRecorder recorder;
     private final ReplayListener listener;
@@ -41,7 +41,7 @@ final class StreamTranslator
     {
         this.stream = stream;
         this.recorder = recorder;
-        market = new StreamMarket(stream);
+        market = new StreamSymbolMapper(stream);
         ledger = new ExchangeCoreLedger(stream);
         listener = new ReplayListener(recorder, ledger);
         machine = new ExchangeStateMachine(listener);
@@ -341,7 +341,7 @@ final class StreamTranslator
         return rejection;
     }
 
-    StreamMarket market()
+    StreamSymbolMapper market()
     {
         return market;
     }

@@ -41,9 +41,9 @@ class MeasurementRunnerTest
 
     private MeasurementRunner measurements(final Path given)
     {
-        final JavaCommands java = new JavaCommands(
+        final EngineCommandFactory java = new EngineCommandFactory(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(), JAVA, "", folder);
-        return new MeasurementRunner(java, JAVA, new StreamLibrary(java, folder, given), results, 1, 2,
+        return new MeasurementRunner(java, JAVA, new WorkloadRepository(java, folder, given), results, 1, 2,
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
     }
 
@@ -51,12 +51,12 @@ class MeasurementRunnerTest
     void shouldLetWorkersTakeTurns() throws IOException
     {
         measurements(EXCERPT).interleave(
-            "throughput", StreamLibrary.GIVEN, RunTimer.RUN, Engine.CORE, Engine.CORE_RECORDED);
+            "throughput", WorkloadRepository.GIVEN, RunTimer.RUN, Engine.CORE, Engine.CORE_RECORDED);
 
         final Results read = new Results(folder.resolve("results.csv"));
         assertEquals(List.of("2500", "2500"),
-            read.values(JAVA, "throughput", StreamLibrary.GIVEN, "core", "commands"));
-        assertEquals(2, read.values(JAVA, "throughput", StreamLibrary.GIVEN, "core_recorded", "wall_ns").size());
+            read.values(JAVA, "throughput", WorkloadRepository.GIVEN, "core", "commands"));
+        assertEquals(2, read.values(JAVA, "throughput", WorkloadRepository.GIVEN, "core_recorded", "wall_ns").size());
     }
 
     @Test
@@ -66,7 +66,7 @@ class MeasurementRunnerTest
             measurements(Files.writeString(folder.resolve("no-stream.bin"), "no stream"));
 
         final IOException failure = assertThrows(IOException.class, () ->
-            measurements.interleave("throughput", StreamLibrary.GIVEN, RunTimer.RUN, Engine.CORE));
+            measurements.interleave("throughput", WorkloadRepository.GIVEN, RunTimer.RUN, Engine.CORE));
 
         assertEquals("core exited; see its standard error", failure.getMessage());
     }

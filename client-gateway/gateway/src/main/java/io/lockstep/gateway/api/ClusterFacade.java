@@ -1,12 +1,12 @@
 package io.lockstep.gateway.api;
 
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.ReadModel;
 
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +25,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  */
 public final class ClusterFacade
 {
-    private final ClusterPort port;
+    private final AsyncClusterClient port;
 
-    public ClusterFacade(final ClusterPort port)
+    public ClusterFacade(final AsyncClusterClient port)
     {
         this.port = port;
     }
@@ -54,7 +54,8 @@ public final class ClusterFacade
         final HttpCall call, final ClusterCommand command, final Outcome outcome)
     {
         return isRejected(outcome) ?
-            explain(call, command, outcome, RejectTable.Request.COMMAND).thenCompose(CompletableFuture::failedFuture) :
+            explain(call, command, outcome, RejectCodeMapper.Request.COMMAND)
+                .thenCompose(CompletableFuture::failedFuture) :
             completedFuture(outcome);
     }
 
@@ -78,7 +79,8 @@ public final class ClusterFacade
 
     /** Builds the error response for a reject, with details from the model if that is available in time. */
     public CompletableFuture<ApiException> explain(
-        final HttpCall call, final ClusterCommand command, final Outcome outcome, final RejectTable.Request request)
+        final HttpCall call, final ClusterCommand command, final Outcome outcome,
+        final RejectCodeMapper.Request request)
     {
         return readOrElse(
             call,
@@ -124,13 +126,13 @@ public final class ClusterFacade
         throw ApiErrors.outcomeUnknown();
     }
 
-    /** See {@link ClusterPort#cancelSignedAtNs}. */
+    /** See {@link AsyncClusterClient#cancelSignedAtNs}. */
     public long cancelSignedAtNs(final long accountId, final long clusterTimeNs)
     {
         return port.cancelSignedAtNs(accountId, clusterTimeNs);
     }
 
-    /** See {@link ClusterPort#isUpToDate}. */
+    /** See {@link AsyncClusterClient#isUpToDate}. */
     public boolean isUpToDate()
     {
         return port.isUpToDate();

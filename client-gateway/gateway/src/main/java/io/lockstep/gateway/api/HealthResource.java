@@ -1,6 +1,6 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.json.JsonWriter;
 
@@ -11,7 +11,7 @@ public final class HealthResource
 {
     private final ClusterFacade cluster;
 
-    public HealthResource(final ClusterPort port)
+    public HealthResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
     }

@@ -2,7 +2,7 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.AggregateTrade;
@@ -328,7 +328,7 @@ public final class HistoryPager
     public void orderList(
         final HttpCall call,
         final ReadModel model,
-        final OrderName name,
+        final OrderIdentifier name,
         final Consumer<OrderListView> reader)
     {
         final boolean isById = OrderState.NONE != name.orderId();
@@ -360,7 +360,7 @@ public final class HistoryPager
     /**
      * The error for an unknown order list. If the client sent both ids, a list that matches only one is unknown too.
      */
-    public static ApiException unknownList(final OrderName name, final String more)
+    public static ApiException unknownList(final OrderIdentifier name, final String more)
     {
         return ApiErrors.badRequest(
             -2018, "Order list does not exist.",
@@ -371,7 +371,7 @@ public final class HistoryPager
 
     private static ApiException unknownOrder(final String detail)
     {
-        return RejectTable.errorOf(RejectCode.UNKNOWN_ORDER, RejectTable.Request.QUERY, detail);
+        return RejectCodeMapper.errorOf(RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY, detail);
     }
 
     /**

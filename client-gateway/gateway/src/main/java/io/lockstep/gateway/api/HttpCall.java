@@ -4,7 +4,7 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.http.ReplySink;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.limits.FillRateLimiter;
@@ -47,7 +47,7 @@ public final class HttpCall
     private final String path;
     private final Params params;
     private final ReplySink sink;
-    private final DeferredHandOff handOff;
+    private final DeferringExecutor handOff;
     private final AtomicBoolean isAnswered = new AtomicBoolean();
     private ErrorStyle errorStyle = ErrorStyle.BINANCE;
     private ResponseTimeUnit answerTimes = ResponseTimeUnit.MILLISECOND;
@@ -102,7 +102,7 @@ public final class HttpCall
 
     HttpCall(final String method, final String path, final Params params, final ReplySink sink)
     {
-        this(method, path, params, sink, new DeferredHandOff());
+        this(method, path, params, sink, new DeferringExecutor());
     }
 
     private HttpCall(
@@ -110,7 +110,7 @@ public final class HttpCall
         final String path,
         final Params params,
         final ReplySink sink,
-        final DeferredHandOff handOff)
+        final DeferringExecutor handOff)
     {
         this.handOff = handOff;
         this.method = method;
@@ -207,7 +207,7 @@ public final class HttpCall
         final AccountView account = model.account(accountId());
         if (null == account)
         {
-            throw RejectTable.errorOf(RejectCode.UNKNOWN_ACCOUNT, RejectTable.Request.QUERY);
+            throw RejectCodeMapper.errorOf(RejectCode.UNKNOWN_ACCOUNT, RejectCodeMapper.Request.QUERY);
         }
         return account;
     }

@@ -13,7 +13,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
@@ -50,7 +50,7 @@ final class RejectExplainer
     static ApiException error(
         final ClusterCommand command,
         final Outcome outcome,
-        final RejectTable.Request request,
+        final RejectCodeMapper.Request request,
         final ReferenceData data,
         final ReadModel model)
     {
@@ -67,37 +67,38 @@ final class RejectExplainer
         {
             final OrderRequest order = newOrder.terms();
             final Instrument instrument = data.instrument(order.instrumentId());
-            return OrderFilters.failures(order, instrument, model).stream()
+            return OrderFilterChecker.failures(order, instrument, model).stream()
                 .filter((failure) -> reject == failure.reject()).findFirst()
-                .map(OrderFilters.Failure::error)
-                .orElseGet(() -> RejectTable.errorOf(reject, request, ofOrder(newOrder, outcome, instrument, model)));
+                .map(OrderFilterChecker.Failure::error)
+                .orElseGet(
+                    () -> RejectCodeMapper.errorOf(reject, request, ofOrder(newOrder, outcome, instrument, model)));
         }
         if (command instanceof ReplaceOrder order)
         {
-            return RejectTable.errorOf(reject, request, ofTarget(
+            return RejectCodeMapper.errorOf(reject, request, ofTarget(
                 "cancelOrderId", order.orderId(), "cancelOrigClientOrderId", order.origClientOrderId(), reject,
                 data.instrument(order.newOrder().terms().instrumentId()), account(model, order.accountId())));
         }
         if (command instanceof CancelOrder order)
         {
-            return RejectTable.errorOf(reject, request, ofTarget(
+            return RejectCodeMapper.errorOf(reject, request, ofTarget(
                 "orderId", order.orderId(), "origClientOrderId", order.origClientOrderId(), reject,
                 data.instrument(order.instrumentId()), account(model, order.accountId())));
         }
         if (command instanceof QueryOrder order)
         {
-            return RejectTable.errorOf(reject, request, ofTarget(
+            return RejectCodeMapper.errorOf(reject, request, ofTarget(
                 "orderId", order.orderId(), "origClientOrderId", order.clientOrderId(), reject,
                 data.instrument(order.instrumentId()), account(model, order.accountId())));
         }
         if (command instanceof CancelOrderList list)
         {
-            return RejectTable.errorOf(reject, request, (OrderState.NONE == list.orderListId() ?
+            return RejectCodeMapper.errorOf(reject, request, (OrderState.NONE == list.orderListId() ?
                 "listClientOrderId: " + list.clientListId() : "orderListId: " + list.orderListId()) +
                 " is no list of this account in " + data.instrument(list.instrumentId()).compactSymbol() +
                 " with an open order");
         }
-        return RejectTable.errorOf(reject, request, command instanceof AmendOrder order ? ofAmendment(
+        return RejectCodeMapper.errorOf(reject, request, command instanceof AmendOrder order ? ofAmendment(
             order, reject, data.instrument(order.instrumentId()), account(model, order.accountId())) :
             command instanceof MoveMoney movement ?
             TransferRejectExplainer.detail(movement, outcome, data, model) : null);
@@ -109,7 +110,7 @@ final class RejectExplainer
     private static ApiException ofList(
         final NewOrderList list,
         final Outcome outcome,
-        final RejectTable.Request request,
+        final RejectCodeMapper.Request request,
         final ReferenceData data,
         final ReadModel model)
     {
@@ -125,14 +126,14 @@ final class RejectExplainer
         }
         if (RejectCode.DUPLICATE_CLIENT_ORDER_ID == reject)
         {
-            return RejectTable.errorOf(reject, request, "listClientOrderId: " + list.terms().clientListId() +
+            return RejectCodeMapper.errorOf(reject, request, "listClientOrderId: " + list.terms().clientListId() +
                 ", or the id of one of its orders, is taken");
         }
         final Instrument instrument = data.instrument(orders.get(0).terms().instrumentId());
         final NewOrder broken = orders.stream()
             .filter((order) -> RejectCode.STOP_WOULD_TRIGGER == reject ?
                 OrderState.isConditional(order.terms().orderType()) :
-                OrderFilters.failures(order.terms(), instrument, model).stream()
+                OrderFilterChecker.failures(order.terms(), instrument, model).stream()
                     .anyMatch((failure) -> reject == failure.reject()))
             .reduce((earlier, later) -> later).orElse(orders.get(0));
         return error(broken, outcome, request, data, model);
@@ -231,7 +232,7 @@ final class RejectExplainer
     /** The funds that a buy order needs. A stop order without a limit price needs 5 % more than its notional. */
     private static BigDecimal cost(final OrderRequest order, final Instrument instrument)
     {
-        final BigDecimal notional = OrderFilters.notional(order, instrument);
+        final BigDecimal notional = OrderFilterChecker.notional(order, instrument);
         return null == notional || OrderState.NONE != order.price() || OrderState.NONE != order.quoteQuantity() ?
             notional : notional.multiply(new BigDecimal("1.05"));
     }

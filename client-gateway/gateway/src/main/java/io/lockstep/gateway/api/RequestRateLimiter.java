@@ -5,7 +5,7 @@ import io.lockstep.gateway.limits.AccountOrderLimiter;
 import io.lockstep.gateway.limits.AddressRateLimiter;
 import io.lockstep.gateway.limits.FillRateLimiter;
 import io.lockstep.gateway.limits.RateLimits;
-import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.OrderRateTracker;
 import org.agrona.concurrent.EpochClock;
 
 import java.net.InetAddress;
@@ -33,7 +33,7 @@ public final class RequestRateLimiter
     private final FillRateLimiter fillLimits;
     private final RateLimits limits;
     private final EpochClock clock;
-    private final Supplier<OrderRates> exchangeRates;
+    private final Supplier<OrderRateTracker> exchangeRates;
 
     /** An order rate limit and the current count. */
     private record OrderCount(long limit, long count)
@@ -47,7 +47,8 @@ public final class RequestRateLimiter
         }
     }
 
-    public RequestRateLimiter(final RateLimits limits, final EpochClock clock, final Supplier<OrderRates> exchangeRates)
+    public RequestRateLimiter(
+        final RateLimits limits, final EpochClock clock, final Supplier<OrderRateTracker> exchangeRates)
     {
         this.limits = limits;
         this.clock = clock;
@@ -116,8 +117,8 @@ public final class RequestRateLimiter
     private OrderCount[] counts(final long accountId, final int orders)
     {
         final AccountOrderLimiter.Counts own = orderLimits.use(accountId, orders);
-        final OrderRates exchange = exchangeRates.get();
-        final OrderRates.Limits exchangeLimits = exchange.of(accountId);
+        final OrderRateTracker exchange = exchangeRates.get();
+        final OrderRateTracker.Limits exchangeLimits = exchange.of(accountId);
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(clock.time());
         return new OrderCount[]{
             new OrderCount(limits.ordersPerTenSeconds(), own.inTenSeconds())
@@ -136,7 +137,7 @@ public final class RequestRateLimiter
     public void writeLimits(final JsonWriter json)
     {
         write(json, "REQUEST_WEIGHT", "MINUTE", 1, limits.weightPerMinute(), null);
-        final OrderRates.Limits exchange = exchangeRates.get().ofAll();
+        final OrderRateTracker.Limits exchange = exchangeRates.get().ofAll();
         write(json, "ORDERS", "SECOND", 10,
             new OrderCount(limits.ordersPerTenSeconds(), 0).or(exchange.perTenSeconds(), 0).limit, null);
         write(json, "ORDERS", "DAY", 1, new OrderCount(limits.ordersPerDay(), 0).or(exchange.perDay(), 0).limit, null);

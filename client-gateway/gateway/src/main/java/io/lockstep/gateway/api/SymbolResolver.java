@@ -1,6 +1,6 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
@@ -12,9 +12,9 @@ public final class SymbolResolver
     /** Asset ids range from 1 to this. */
     public static final int MAX_ASSETS = 4_096;
 
-    private final ClusterPort port;
+    private final AsyncClusterClient port;
 
-    public SymbolResolver(final ClusterPort port)
+    public SymbolResolver(final AsyncClusterClient port)
     {
         this.port = port;
     }

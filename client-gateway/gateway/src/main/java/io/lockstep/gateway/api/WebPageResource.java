@@ -1,6 +1,6 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +49,7 @@ public final class WebPageResource
     private final String index;
     private final String operations;
 
-    public WebPageResource(final ClusterPort port)
+    public WebPageResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         for (final String file : FILES)

@@ -4,7 +4,7 @@ import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Requester.Lane;
-import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.metrics.Histogram;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * Read-your-writes: the agent tracks the highest eventSeq of any reply, and runs a read only once the model has reached
  * that event and is at a command boundary.
  */
-public final class ClusterAgent implements Agent, ClusterPort
+public final class ClusterAgent implements Agent, AsyncClusterClient
 {
     private static final int REQUEST_LIMIT = 64;
     private static final int LINK_POLL_LIMIT = 256;
@@ -43,7 +43,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     private static final long MAX_AGE_MS = 5_000;
     private static final String NO_ROOM = "the cluster is not accepting commands (back pressure or no leader)";
 
-    private final ModelFeed feed = new ModelFeed();
+    private final ModelUpdater feed = new ModelUpdater();
     private final OutcomeAssembler answers = new OutcomeAssembler(feed.model(), this::finish);
     private final ManyToOneConcurrentArrayQueue<PendingRequest> queue;
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
@@ -113,7 +113,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     }
 
     /** Receives the events. It must be called on the agent's thread. */
-    ModelFeed feed()
+    ModelUpdater feed()
     {
         return feed;
     }
@@ -250,7 +250,7 @@ public final class ClusterAgent implements Agent, ClusterPort
     }
 
     @Override
-    public OrderRates orderRates()
+    public OrderRateTracker orderRates()
     {
         return feed.model().orderRates();
     }

@@ -1,8 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
-import io.lockstep.gateway.model.ModelImage;
 import io.lockstep.gateway.model.ModelReader;
+import io.lockstep.gateway.model.ModelSerializer;
 import io.lockstep.gateway.model.ReadModel;
 
 import java.io.BufferedInputStream;
@@ -58,7 +58,7 @@ final class ModelFile
             boolean isMore = true;
             while (isMore)
             {
-                isMore = reader.read(ModelImage.of(part(input, fileLength)));
+                isMore = reader.read(ModelSerializer.of(part(input, fileLength)));
             }
             final ReadModel model = reader.model();
             return new Content(model, checkpoint, model.restoredEventSeq(), input.readLong());
@@ -130,7 +130,7 @@ final class ModelFile
             output.writeLong(checkpoint.chainHash());
         }
 
-        void write(final ModelImage part) throws IOException
+        void write(final ModelSerializer part) throws IOException
         {
             output.writeInt(part.length());
             output.write(part.array(), 0, part.length());

@@ -2,7 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.cluster.ModelStartPoint.Source;
-import io.lockstep.gateway.model.HeapEstimate;
+import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +95,7 @@ final class ModelLoader implements AutoCloseable
     /** Whether the heap can hold models of this total size. */
     boolean fitsHeap(final long modelBytes)
     {
-        return HeapEstimate.neededBytes(modelBytes) <= maxHeapBytes;
+        return HeapEstimator.neededBytes(modelBytes) <= maxHeapBytes;
     }
 
     /**
@@ -167,7 +167,7 @@ final class ModelLoader implements AutoCloseable
         else
         {
             LOGGER.warn("not backfilling the history before the snapshot: a second model needs a heap of {} MB",
-                HeapEstimate.neededBytes(2 * bytes) >> 20);
+                HeapEstimator.neededBytes(2 * bytes) >> 20);
         }
         return new ModelStartPoint(
             Source.SNAPSHOT, snapshot.model(),

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
-import io.lockstep.gateway.model.ModelImage;
+import io.lockstep.gateway.model.ModelSerializer;
 import io.lockstep.gateway.model.ModelWriter;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -30,7 +30,7 @@ final class ModelSaver implements AutoCloseable
     private final Path file;
     private final ExecutorService executor =
         Executors.newSingleThreadExecutor((task) -> new Thread(task, "model-file"));
-    private final ModelImage image = ModelImage.empty();
+    private final ModelSerializer image = ModelSerializer.empty();
     private ModelWriter writer;
     private ModelFile.Output output;
     private Checkpoint begin;
@@ -67,7 +67,7 @@ final class ModelSaver implements AutoCloseable
     }
 
     /** Call it between commands. Returns the work count. */
-    int poll(final long nowNs, final ModelFeed feed)
+    int poll(final long nowNs, final ModelUpdater feed)
     {
         if (isWriting)
         {
@@ -146,7 +146,7 @@ final class ModelSaver implements AutoCloseable
     }
 
     /** Saves the whole model in one go, at shutdown. If the last save was slow, the previous file is kept instead. */
-    void saveAll(final ModelFeed feed)
+    void saveAll(final ModelUpdater feed)
     {
         close();
         final Checkpoint checkpoint = lastNs > MAX_LAST_NS || feed.model().eventSeq() == savedEventSeq ?

@@ -19,13 +19,13 @@ final class ReadScheduler
     /** Reads that belong to an order or a cancel. They do not queue behind queries. */
     private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
     private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
-    private final ModelFeed feed;
+    private final ModelUpdater feed;
     private final AdmissionControl admission;
     private final long readTimeoutNs;
     private final NanoClock clock;
 
     ReadScheduler(
-        final ModelFeed feed, final AdmissionControl admission, final long readTimeoutNs, final NanoClock clock)
+        final ModelUpdater feed, final AdmissionControl admission, final long readTimeoutNs, final NanoClock clock)
     {
         this.feed = feed;
         this.admission = admission;

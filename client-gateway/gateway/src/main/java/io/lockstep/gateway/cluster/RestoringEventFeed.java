@@ -19,7 +19,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestoringEventFeed.class);
 
-    private final ModelFeed feed;
+    private final ModelUpdater feed;
     private final ModelLoader loader;
     private final ModelSaver saver;
     private final BiFunction<Checkpoint, EventHandler, EventFeed> tails;
@@ -27,14 +27,14 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     private EventFeed tail;
     private HistoryBackfiller history;
     /** The second model, which receives the events from before the snapshot. */
-    private ModelFeed older;
+    private ModelUpdater older;
 
     /**
      * @param loader must already be looking for a start point.
      * @param tails creates a feed of the events after a checkpoint.
      */
     RestoringEventFeed(
-        final ModelFeed feed,
+        final ModelUpdater feed,
         final ModelLoader loader,
         final ModelSaver saver,
         final BiFunction<Checkpoint, EventHandler, EventFeed> tails)
@@ -82,9 +82,9 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         final ModelStartPoint past = start.past();
         if (null != past)
         {
-            older = new ModelFeed();
+            older = new ModelUpdater();
             older.begin(past.model(), past.checkpoint());
-            final ModelFeed reader = older;
+            final ModelUpdater reader = older;
             final EventFeed olderEvents = tails.apply(
                 past.checkpoint(), (buffer, offset, length, eventSeq, endPosition, chainHash) ->
                 {

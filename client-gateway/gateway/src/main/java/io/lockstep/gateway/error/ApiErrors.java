@@ -3,8 +3,8 @@ package io.lockstep.gateway.error;
 import io.lockstep.sbe.common.RejectCode;
 
 /**
- * Factories for the errors that the gateway raises itself; {@link RejectTable} maps the cluster's rejects. The messages
- * are Binance's, verbatim, because clients match on the text. Stateless.
+ * Factories for the errors that the gateway raises itself; {@link RejectCodeMapper} maps the cluster's rejects. The
+ * messages are Binance's, verbatim, because clients match on the text. Stateless.
  */
 public final class ApiErrors
 {

@@ -43,7 +43,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     private final RequestDispatcher dispatcher;
     private final ConnectionLimiter connections;
     private final Queue<QueuedRequest> waiting = new ArrayDeque<>(4);
-    private final FairnessQuota turn = new FairnessQuota();
+    private final RequestBurstLimiter turn = new RequestBurstLimiter();
     private boolean isBusy;
     private boolean isServing;
     private boolean isClosing;
@@ -299,7 +299,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         {
             isClosing = true;
             waiting.clear();
-            LingeringClose.after(written);
+            LingeringCloseHandler.after(written);
         }
     }
 }

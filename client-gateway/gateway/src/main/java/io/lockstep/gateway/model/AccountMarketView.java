@@ -37,22 +37,22 @@ final class AccountMarketView
     }
 
     /** Adds a closed order. Returns the evicted order, which may belong to any account, or null. */
-    OrderHistoryEntry add(final HistoryPool<OrderHistoryEntry> pool, final OrderView closed)
+    OrderHistoryEntry add(final HistoryEvictor<OrderHistoryEntry> pool, final OrderView closed)
     {
         closedOrders = closedOrders();
         return pool.add(closedOrders, new OrderHistoryEntry(closed));
     }
 
-    void add(final HistoryPool<AccountTrade> pool, final AccountTrade trade)
+    void add(final HistoryEvictor<AccountTrade> pool, final AccountTrade trade)
     {
         trades = trades();
         pool.add(trades, trade);
     }
 
     void image(
-        final ModelImage image,
-        final HistoryPool<OrderHistoryEntry> orderPool,
-        final HistoryPool<AccountTrade> tradePool,
+        final ModelSerializer image,
+        final HistoryEvictor<OrderHistoryEntry> orderPool,
+        final HistoryEvictor<AccountTrade> tradePool,
         final UnaryOperator<OrderView> order)
     {
         final BoundedHistory<OrderHistoryEntry> savedOrders = orderPool.image(

@@ -17,11 +17,11 @@ public record AccountTrade(
     int feeAssetId,
     boolean isBuyer,
     boolean isMaker,
-    long eventSeq) implements HistoryEntry
+    long eventSeq) implements EvictableRecord
 {
     static final AccountTrade NONE = new AccountTrade(TradeView.NONE, 0, 0, 0, 0, 0, false, false, 0);
 
-    AccountTrade image(final ModelImage image)
+    AccountTrade image(final ModelSerializer image)
     {
         return new AccountTrade(
             trade.image(image), image.value(instrumentId), image.value(orderId),

@@ -315,7 +315,7 @@ public final class AccountView
     }
 
     /** Saves or loads the account, except its orders and trades. */
-    void image(final ModelImage image, final FundingHistory.Pools moneyPools, final long eventSeq)
+    void image(final ModelSerializer image, final FundingHistory.Pools moneyPools, final long eventSeq)
     {
         restoredEventSeq = image.value(image.isReading() ? 0 : eventSeq);
         status = AccountStatus.get(image.code(status.value()));

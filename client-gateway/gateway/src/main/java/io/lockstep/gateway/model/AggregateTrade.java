@@ -13,7 +13,7 @@ public record AggregateTrade(
 {
     static final AggregateTrade NONE = new AggregateTrade(0, 0, 0, 0, 0, false);
 
-    AggregateTrade image(final ModelImage image)
+    AggregateTrade image(final ModelSerializer image)
     {
         return new AggregateTrade(
             image.value(firstTradeId), image.value(lastTradeId), image.value(price), image.value(quantity),

@@ -62,7 +62,7 @@ public final class AggregateTrades
             trade.tradeId(), trade.tradeId(), trade.price(), trade.quantity(), trade.timeNs(), trade.buyerIsMaker()));
     }
 
-    void image(final ModelImage image)
+    void image(final ModelSerializer image)
     {
         image.each(trades, AggregateTrade.NONE, (trade) -> trade.image(image));
         takerOrderId = image.value(takerOrderId);

@@ -11,7 +11,7 @@ public record BalanceView(int assetId, long available, long held, long version)
 {
     static final BalanceView NONE = new BalanceView(0, 0, 0, 0);
 
-    BalanceView image(final ModelImage image)
+    BalanceView image(final ModelSerializer image)
     {
         return new BalanceView(
             image.value(assetId), image.value(available), image.value(held), image.value(version));

@@ -55,7 +55,7 @@ public final class BookView
         private int orderCount;
     }
 
-    BookView(final int maxTrades, final CandlePool candlePool)
+    BookView(final int maxTrades, final CandleEvictor candlePool)
     {
         this.maxTrades = maxTrades;
         this.candles = new Candles(candlePool);
@@ -151,9 +151,9 @@ public final class BookView
 
     long heapBytes()
     {
-        return HeapEstimate.MARKET_BYTES + (bids.size() + asks.size()) * HeapEstimate.LEVEL_BYTES +
-            (trades.size() + aggregateTrades.size()) * HeapEstimate.MARKET_TRADE_BYTES +
-            (day.sliceCount() + fiveMinutes.sliceCount()) * HeapEstimate.WINDOW_SLICE_BYTES;
+        return HeapEstimator.MARKET_BYTES + (bids.size() + asks.size()) * HeapEstimator.LEVEL_BYTES +
+            (trades.size() + aggregateTrades.size()) * HeapEstimator.MARKET_TRADE_BYTES +
+            (day.sliceCount() + fiveMinutes.sliceCount()) * HeapEstimator.WINDOW_SLICE_BYTES;
     }
 
     void change(
@@ -194,7 +194,7 @@ public final class BookView
     }
 
     /** Saves or loads the book, except its levels, which are rebuilt from the open orders. */
-    void image(final ModelImage image, final long eventSeq)
+    void image(final ModelSerializer image, final long eventSeq)
     {
         restoredEventSeq = image.value(image.isReading() ? 0 : eventSeq);
         lastUpdateId.setRelease(image.value(lastUpdateId()));

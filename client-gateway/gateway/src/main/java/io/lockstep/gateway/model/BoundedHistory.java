@@ -12,10 +12,10 @@ import java.util.function.UnaryOperator;
 
 /**
  * A bounded history of one account or order, such as closed orders or trades. It also records the id and time bounds of
- * evicted entries, so that a query can detect an incomplete page. {@link HistoryPool} adds and evicts entries. Confined
- * to the read model's thread.
+ * evicted entries, so that a query can detect an incomplete page. {@link HistoryEvictor} adds and evicts entries.
+ * Confined to the read model's thread.
  */
-final class BoundedHistory<T extends HistoryEntry>
+final class BoundedHistory<T extends EvictableRecord>
 {
     private static final int SHRINK_FACTOR = 4;
 
@@ -38,7 +38,7 @@ final class BoundedHistory<T extends HistoryEntry>
      * @param entryId selects the highest missing id for this kind of entry.
      * @param hasOrders whether the entries belong to orders.
      */
-    static <T extends HistoryEntry> BoundedHistory<T> lacking(
+    static <T extends EvictableRecord> BoundedHistory<T> lacking(
         final HistoryGap missing, final ToLongFunction<HistoryGap> entryId, final boolean hasOrders)
     {
         final BoundedHistory<T> history = new BoundedHistory<>();
@@ -138,7 +138,7 @@ final class BoundedHistory<T extends HistoryEntry>
      *
      * @param oldest the oldest entry of a full page; null if the page is not full.
      */
-    boolean mayHaveDropped(final HistoryQuery query, final HistoryEntry oldest)
+    boolean mayHaveDropped(final HistoryQuery query, final EvictableRecord oldest)
     {
         if (lastDroppedNs < 0 || highestDroppedId < query.fromId() || lastDroppedNs < query.startNs() ||
             firstDroppedNs > query.endNs() || highestDroppedOrderId < query.orderId())
@@ -149,7 +149,7 @@ final class BoundedHistory<T extends HistoryEntry>
             (query.isByTime() ? lastDroppedNs >= oldest.timeNs() : highestDroppedId > oldest.entryId());
     }
 
-    void image(final ModelImage image, final T placeholder, final UnaryOperator<T> entry)
+    void image(final ModelSerializer image, final T placeholder, final UnaryOperator<T> entry)
     {
         final Collection<T> saved = image.isReading() ? new ArrayList<>() : entries();
         image.each(saved, placeholder, entry);

@@ -79,7 +79,7 @@ final class CandleAccumulator
     }
 
     /** Saves {@code known}, or loads a new instance. */
-    static CandleAccumulator image(final ModelImage image, final CandleAccumulator known)
+    static CandleAccumulator image(final ModelSerializer image, final CandleAccumulator known)
     {
         final long beginMs = image.value(known.beginMs);
         final CandleAccumulator sums = image.isReading() ? new CandleAccumulator(beginMs, 0) : known;

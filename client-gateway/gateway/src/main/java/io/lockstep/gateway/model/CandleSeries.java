@@ -110,7 +110,7 @@ final class CandleSeries
         return next;
     }
 
-    void image(final ModelImage image)
+    void image(final ModelSerializer image)
     {
         image.each(candles, new CandleAccumulator(0, 0), (sums) -> CandleAccumulator.image(image, sums));
         keptFromMs = image.value(keptFromMs);

@@ -15,13 +15,13 @@ public final class Candles
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final CandlePool pool;
+    private final CandleEvictor pool;
     /** The base intervals, shortest first. Each is a multiple of the previous one. */
     private final List<CandleSeries> lengths;
     private long firstTradeMs = NEVER;
     private long lastTradeMs;
 
-    Candles(final CandlePool pool)
+    Candles(final CandleEvictor pool)
     {
         this.pool = pool;
         // An eviction drops an eighth of a series. Each capacity is chosen so that the remaining candles still cover
@@ -158,7 +158,7 @@ public final class Candles
             sums.quoteAmount.value());
     }
 
-    void image(final ModelImage image)
+    void image(final ModelSerializer image)
     {
         lengths.forEach((series) -> pool.image(image, series));
         firstTradeMs = image.value(firstTradeMs);

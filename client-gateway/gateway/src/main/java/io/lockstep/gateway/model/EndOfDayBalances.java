@@ -9,11 +9,11 @@ import java.util.List;
  * @param day UTC days since the epoch.
  * @param balances every balance that has ever changed.
  */
-public record EndOfDayBalances(long day, List<BalanceView> balances) implements HistoryEntry
+public record EndOfDayBalances(long day, List<BalanceView> balances) implements EvictableRecord
 {
     static final EndOfDayBalances NONE = new EndOfDayBalances(0, List.of());
 
-    EndOfDayBalances image(final ModelImage image)
+    EndOfDayBalances image(final ModelSerializer image)
     {
         final List<BalanceView> known = new ArrayList<>(balances);
         final long knownDay = image.value(day);

@@ -139,7 +139,8 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderRatesChanged(final OrderRatesChangedDecoder event)
     {
-        final OrderRates.Limits limits = new OrderRates.Limits(event.ordersPer10Seconds(), event.ordersPerDay());
+        final OrderRateTracker.Limits limits =
+            new OrderRateTracker.Limits(event.ordersPer10Seconds(), event.ordersPerDay());
         if (OrderRatesChangedDecoder.accountIdNullValue() == event.accountId())
         {
             state.orderRates.set(limits);

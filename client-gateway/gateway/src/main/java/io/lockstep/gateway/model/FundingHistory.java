@@ -33,8 +33,8 @@ public final class FundingHistory
     /** The history pools that all accounts share. */
     static final class Pools
     {
-        private final HistoryPool<MoneyMovement> movements = new HistoryPool<>(MAX_MOVEMENTS, MAX_ALL_MOVEMENTS);
-        private final HistoryPool<EndOfDayBalances> days = new HistoryPool<>(MAX_DAYS, MAX_ALL_DAYS);
+        private final HistoryEvictor<MoneyMovement> movements = new HistoryEvictor<>(MAX_MOVEMENTS, MAX_ALL_MOVEMENTS);
+        private final HistoryEvictor<EndOfDayBalances> days = new HistoryEvictor<>(MAX_DAYS, MAX_ALL_DAYS);
 
         int entryCount()
         {
@@ -113,7 +113,7 @@ public final class FundingHistory
         missing = history;
     }
 
-    void image(final ModelImage image, final Pools pools)
+    void image(final ModelSerializer image, final Pools pools)
     {
         final UnaryOperator<MoneyMovement> movement = (known) -> known.image(image);
         final BoundedHistory<MoneyMovement> in =

@@ -9,7 +9,7 @@ package io.lockstep.gateway.model;
 record HistoryGap(long orderId, long tradeId, long timeNs, long eventSeq)
 {
     /** Saves {@code known}, or loads an instance. Null means that no history is missing. */
-    static HistoryGap image(final ModelImage image, final HistoryGap known)
+    static HistoryGap image(final ModelSerializer image, final HistoryGap known)
     {
         if (!image.value(null != known))
         {

@@ -43,7 +43,7 @@ public record HistoryQuery(
     /** Whether a trade matches the order, id and time range. The instrument is not checked. */
     public boolean isWanted(final AccountTrade trade)
     {
-        return isWanted((HistoryEntry)trade);
+        return isWanted((EvictableRecord)trade);
     }
 
     /** Whether an entry lies within the id and time range. */
@@ -71,7 +71,7 @@ public record HistoryQuery(
             wanted.subList(first, first + size), !isLacking, lastTradeId, evictedNs, 0);
     }
 
-    boolean isWanted(final HistoryEntry entry)
+    boolean isWanted(final EvictableRecord entry)
     {
         return (ANY_ORDER == orderId || entry.orderId() == orderId) && isWanted(entry.entryId(), entry.timeNs());
     }

@@ -44,7 +44,7 @@ final class MantissaSum
         high += otherHigh + (Long.compareUnsigned(low, otherLow) < 0 ? 1 : 0);
     }
 
-    void image(final ModelImage image)
+    void image(final ModelSerializer image)
     {
         high = image.value(high);
         low = image.value(low);

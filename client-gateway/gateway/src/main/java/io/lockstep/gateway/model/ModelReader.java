@@ -14,7 +14,7 @@ public final class ModelReader
      *
      * @throws IllegalArgumentException if the format version is too new, or a part is missing.
      */
-    public boolean read(final ModelImage image)
+    public boolean read(final ModelSerializer image)
     {
         final ModelWriter.Part part = ModelWriter.Part.values()[image.value(0)];
         if (hasBegun != (ModelWriter.Part.COMMON != part) || hasEnded)
@@ -27,10 +27,10 @@ public final class ModelReader
             case COMMON ->
             {
                 format = image.value(0);
-                if (format < 1 || format > ModelImage.FORMAT)
+                if (format < 1 || format > ModelSerializer.FORMAT)
                 {
                     throw new IllegalArgumentException(
-                        "saved read model has format version " + format + ", expected 1 to " + ModelImage.FORMAT);
+                        "saved read model has format version " + format + ", expected 1 to " + ModelSerializer.FORMAT);
                 }
                 image.format(format);
                 state.image(image);

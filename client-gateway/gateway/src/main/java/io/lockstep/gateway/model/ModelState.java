@@ -21,7 +21,7 @@ final class ModelState
     static final int EVERYWHERE = 0;
 
     final OrderStore orders;
-    final OrderRates orderRates = new OrderRates();
+    final OrderRateTracker orderRates = new OrderRateTracker();
     final FundingHistory.Pools moneyPools = new FundingHistory.Pools();
     /** In creation order. Accounts are never removed. */
     final List<AccountView> accounts = new ArrayList<>();
@@ -47,7 +47,7 @@ final class ModelState
 
     private final HashIndex<AccountView> accountsById = new HashIndex<>(AccountView::accountId);
     private final Int2ObjectHashMap<BookView> books = new Int2ObjectHashMap<>();
-    private final CandlePool candles = new CandlePool(Candles.MAX_CANDLES);
+    private final CandleEvictor candles = new CandleEvictor(Candles.MAX_CANDLES);
     /** Sorted, so that equal models serialize to the same bytes. */
     private final Map<FeeKey, FeeRates> fees =
         new TreeMap<>(Comparator.comparingInt(FeeKey::feeGroupId).thenComparingInt(FeeKey::instrumentId));
@@ -117,9 +117,9 @@ final class ModelState
 
     long heapBytes()
     {
-        long bytes = orders.heapBytes() + accounts.size() * HeapEstimate.ACCOUNT_BYTES +
-            balanceCount * HeapEstimate.BALANCE_BYTES + candles.count() * HeapEstimate.CANDLE_BYTES +
-            (moneyPools.entryCount() + orderRates.entryCount()) * HeapEstimate.HISTORY_ENTRY_BYTES;
+        long bytes = orders.heapBytes() + accounts.size() * HeapEstimator.ACCOUNT_BYTES +
+            balanceCount * HeapEstimator.BALANCE_BYTES + candles.count() * HeapEstimator.CANDLE_BYTES +
+            (moneyPools.entryCount() + orderRates.entryCount()) * HeapEstimator.HISTORY_ENTRY_BYTES;
         for (final BookView book : books.values())
         {
             bytes += book.heapBytes();
@@ -128,7 +128,7 @@ final class ModelState
     }
 
     /** Saves or loads the state that belongs to no account and no book. */
-    void image(final ModelImage image)
+    void image(final ModelSerializer image)
     {
         eventSeq = image.value(eventSeq);
         clusterTimeNs = image.value(clusterTimeNs);
@@ -146,7 +146,7 @@ final class ModelState
         orders.amendments.image(image);
     }
 
-    void imageOfAccount(final ModelImage image, final long accountId, final boolean hasOpenOrders)
+    void imageOfAccount(final ModelSerializer image, final long accountId, final boolean hasOpenOrders)
     {
         final AccountView account = accountOf(image.value(accountId));
         account.image(image, moneyPools, eventSeq);
@@ -155,7 +155,7 @@ final class ModelState
         orders.image(image, account, hasOpenOrders);
     }
 
-    void imageOfBook(final ModelImage image, final int instrumentId)
+    void imageOfBook(final ModelSerializer image, final int instrumentId)
     {
         bookOf(image.value(instrumentId)).image(image, eventSeq);
     }

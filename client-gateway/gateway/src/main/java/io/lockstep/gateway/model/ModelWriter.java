@@ -54,7 +54,7 @@ public final class ModelWriter
      * Writes the next part into an empty image. Returns false after the last one. The first call must be in the same
      * duty cycle as the constructor.
      */
-    public boolean write(final ModelImage image)
+    public boolean write(final ModelSerializer image)
     {
         if (isOverrun())
         {
@@ -83,7 +83,7 @@ public final class ModelWriter
         return null != model.cursor && model.cursor.isOverrun();
     }
 
-    private void writeAccounts(final ModelImage image)
+    private void writeAccounts(final ModelSerializer image)
     {
         while (nextAccount < accountCount && image.length() < partLength && null == model.cursor)
         {

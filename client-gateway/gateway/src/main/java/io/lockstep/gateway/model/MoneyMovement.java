@@ -17,7 +17,7 @@ public record MoneyMovement(
     long amount,
     State state,
     long timeNs,
-    long completeTimeNs) implements HistoryEntry
+    long completeTimeNs) implements EvictableRecord
 {
     static final MoneyMovement NONE = new MoneyMovement(0, "", false, 0, 0, State.HELD, 0, 0);
 
@@ -43,7 +43,7 @@ public record MoneyMovement(
         return HistoryQuery.ANY_ORDER;
     }
 
-    MoneyMovement image(final ModelImage image)
+    MoneyMovement image(final ModelSerializer image)
     {
         return new MoneyMovement(
             image.value(eventSeq), image.text(transferId), image.value(isDeposit), image.value(assetId),

@@ -17,7 +17,7 @@ final class OpenOrderCursor
     private final long accountId;
     private final long eventSeq;
     private final Iterator<AccountMarketView> markets;
-    private final ModelImage copies = ModelImage.empty();
+    private final ModelSerializer copies = ModelSerializer.empty();
     private OrderView next;
     /**
      * The orders left to visit in the current market. Without this bound, new orders could keep the iteration from
@@ -53,7 +53,7 @@ final class OpenOrderCursor
     }
 
     /** Writes the copied orders, then about {@code length} bytes of further orders. Returns whether orders remain. */
-    boolean write(final ModelImage image, final int length)
+    boolean write(final ModelSerializer image, final int length)
     {
         image.append(copies);
         copies.clear();
@@ -79,7 +79,7 @@ final class OpenOrderCursor
         return true;
     }
 
-    private void writeUnchanged(final ModelImage image, final OrderView order)
+    private void writeUnchanged(final ModelSerializer image, final OrderView order)
     {
         if (order.updateEventSeq() <= eventSeq)
         {

@@ -12,7 +12,7 @@ public record OrderAmendment(
     String clientOrderId,
     long oldQuantity,
     long quantity,
-    long timeNs) implements HistoryEntry
+    long timeNs) implements EvictableRecord
 {
     static final OrderAmendment NONE = new OrderAmendment(0, "", "", 0, 0, 0);
 
@@ -28,7 +28,7 @@ public record OrderAmendment(
         return HistoryQuery.ANY_ORDER;
     }
 
-    OrderAmendment image(final ModelImage image)
+    OrderAmendment image(final ModelSerializer image)
     {
         return new OrderAmendment(
             image.value(eventSeq), image.text(oldClientOrderId), image.text(clientOrderId), image.value(oldQuantity),

@@ -14,7 +14,7 @@ public final class OrderAmendments
     private static final int FIRST_FORMAT = 4;
 
     private final Long2ObjectHashMap<BoundedHistory<OrderAmendment>> byOrderId = new Long2ObjectHashMap<>();
-    private final HistoryPool<OrderAmendment> pool = new HistoryPool<>(MAX_OF_ORDER, MAX_OF_ALL_ORDERS);
+    private final HistoryEvictor<OrderAmendment> pool = new HistoryEvictor<>(MAX_OF_ORDER, MAX_OF_ALL_ORDERS);
     /**
      * The highest order id and event sequence of the orders that were loaded without their amendments, from a node
      * snapshot or an older format.
@@ -69,7 +69,7 @@ public final class OrderAmendments
     }
 
     /** Saves or loads the bounds of the missing amendments. */
-    void image(final ModelImage image)
+    void image(final ModelSerializer image)
     {
         if (image.isSince(FIRST_FORMAT))
         {
@@ -79,7 +79,7 @@ public final class OrderAmendments
     }
 
     /** Saves or loads an order's amendments, directly after the order itself. */
-    void image(final ModelImage image, final OrderView order)
+    void image(final ModelSerializer image, final OrderView order)
     {
         if (!image.isSince(FIRST_FORMAT))
         {

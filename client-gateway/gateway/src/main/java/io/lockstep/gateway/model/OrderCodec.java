@@ -11,10 +11,10 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
-/** Writes an order to a {@link ModelImage}, or reads one. */
+/** Writes an order to a {@link ModelSerializer}, or reads one. */
 final class OrderCodec
 {
-    /** The placeholder argument when reading; see {@link ModelImage}. */
+    /** The placeholder argument when reading; see {@link ModelSerializer}. */
     static final OrderView BLANK = new OrderView(
         new OrderTerms(
             0, 0, 0, "", 0, 0, 0, 0, 0, 0, Side.NULL_VAL, OrderType.NULL_VAL, TimeInForce.NULL_VAL,
@@ -25,14 +25,14 @@ final class OrderCodec
     {
     }
 
-    static OrderView image(final ModelImage image, final OrderView known)
+    static OrderView image(final ModelSerializer image, final OrderView known)
     {
         final OrderTerms terms = image(image, known.terms());
         final OrderProgress progress = image(image, known.progress());
         return image.isReading() ? new OrderView(terms, progress) : known;
     }
 
-    private static OrderTerms image(final ModelImage image, final OrderTerms known)
+    private static OrderTerms image(final ModelSerializer image, final OrderTerms known)
     {
         return new OrderTerms(
             image.value(known.orderId()), image.value(known.accountId()), image.value(known.instrumentId()),
@@ -45,7 +45,7 @@ final class OrderCodec
             image.value(known.createTimeNs()), image.value(known.replacedOrderId()));
     }
 
-    private static OrderProgress image(final ModelImage image, final OrderProgress known)
+    private static OrderProgress image(final ModelSerializer image, final OrderProgress known)
     {
         return new OrderProgress(
             image.value(known.leavesQuantity()), image.value(known.displayedQuantity()),

@@ -2,8 +2,8 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderView;
 
-/** Adapts an order to {@link HistoryEntry}. */
-record OrderHistoryEntry(OrderView order) implements HistoryEntry
+/** Adapts an order to {@link EvictableRecord}. */
+record OrderHistoryEntry(OrderView order) implements EvictableRecord
 {
     @Override
     public long entryId()

@@ -98,7 +98,8 @@ public final class OrderListView
      * Saves or loads a list. A loaded list shares the order objects that the model retains, and keeps its own copies of
      * the orders that the model has evicted.
      */
-    static OrderListView image(final ModelImage image, final OrderListView known, final LongFunction<OrderView> kept)
+    static OrderListView image(
+        final ModelSerializer image, final OrderListView known, final LongFunction<OrderView> kept)
     {
         final OrderListView list = new OrderListView(
             image.value(known.orderListId), image.value(known.accountId), image.value(known.instrumentId),

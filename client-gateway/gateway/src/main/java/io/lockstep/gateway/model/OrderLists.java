@@ -161,7 +161,7 @@ public final class OrderLists
      * and time. {@code untilImage} then supplies these bounds.
      */
     void image(
-        final ModelImage image,
+        final ModelSerializer image,
         final long accountId,
         final HistoryGap untilImage,
         final LongFunction<OrderView> kept)

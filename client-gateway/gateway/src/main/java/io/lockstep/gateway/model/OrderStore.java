@@ -34,8 +34,8 @@ final class OrderStore implements OrderListener
     private final ModelState state;
     private final HashIndex<OrderView> closedById = new HashIndex<>(OrderView::orderId);
     private final ClientOrderIdIndex byClientOrderId = new ClientOrderIdIndex();
-    private final HistoryPool<OrderHistoryEntry> closedOrders;
-    private final HistoryPool<AccountTrade> accountTrades;
+    private final HistoryEvictor<OrderHistoryEntry> closedOrders;
+    private final HistoryEvictor<AccountTrade> accountTrades;
     private long accountMarketCount;
     /** The fill currently being applied. */
     private AccountTrade fill;
@@ -43,8 +43,8 @@ final class OrderStore implements OrderListener
     OrderStore(final ModelState state, final int maxClosedOrders, final int maxTrades)
     {
         this.state = state;
-        this.closedOrders = new HistoryPool<>(maxClosedOrders, MAX_CLOSED_ORDERS);
-        this.accountTrades = new HistoryPool<>(maxTrades, MAX_ACCOUNT_TRADES);
+        this.closedOrders = new HistoryEvictor<>(maxClosedOrders, MAX_CLOSED_ORDERS);
+        this.accountTrades = new HistoryEvictor<>(maxTrades, MAX_ACCOUNT_TRADES);
     }
 
     /** Returns an open or recently closed order, or null. */
@@ -66,11 +66,11 @@ final class OrderStore implements OrderListener
 
     long heapBytes()
     {
-        return projection.size() * HeapEstimate.OPEN_ORDER_BYTES +
-            closedOrders.entryCount() * HeapEstimate.CLOSED_ORDER_BYTES +
-            accountTrades.entryCount() * HeapEstimate.ACCOUNT_TRADE_BYTES +
-            accountMarketCount * HeapEstimate.ACCOUNT_MARKET_BYTES +
-            amendments.count() * HeapEstimate.HISTORY_ENTRY_BYTES + lists.count() * HeapEstimate.ORDER_LIST_BYTES;
+        return projection.size() * HeapEstimator.OPEN_ORDER_BYTES +
+            closedOrders.entryCount() * HeapEstimator.CLOSED_ORDER_BYTES +
+            accountTrades.entryCount() * HeapEstimator.ACCOUNT_TRADE_BYTES +
+            accountMarketCount * HeapEstimator.ACCOUNT_MARKET_BYTES +
+            amendments.count() * HeapEstimator.HISTORY_ENTRY_BYTES + lists.count() * HeapEstimator.ORDER_LIST_BYTES;
     }
 
     void rename(final OrderView order, final OrderRenamedDecoder event)
@@ -175,7 +175,7 @@ final class OrderStore implements OrderListener
      * Saves or loads an account's orders, trades and lists. A large account's open orders follow separately, through
      * {@link #imageOfOpenOrder}.
      */
-    void image(final ModelImage image, final AccountView account, final boolean hasOpenOrders)
+    void image(final ModelSerializer image, final AccountView account, final boolean hasOpenOrders)
     {
         image.each(new ArrayList<>(account.markets()), null, (known) ->
         {
@@ -196,7 +196,7 @@ final class OrderStore implements OrderListener
             image, account.accountId(), new HistoryGap(lastSeq, 0, state.clusterTimeNs, lastSeq), this::order);
     }
 
-    private OrderView image(final ModelImage image, final OrderView known)
+    private OrderView image(final ModelSerializer image, final OrderView known)
     {
         final OrderView order = OrderCodec.image(image, known);
         amendments.image(image, order);
@@ -211,7 +211,7 @@ final class OrderStore implements OrderListener
      * Saves or loads one open order whose account was saved in an earlier part. If an order occurs twice, the first
      * copy wins.
      */
-    void imageOfOpenOrder(final ModelImage image, final OrderView known)
+    void imageOfOpenOrder(final ModelSerializer image, final OrderView known)
     {
         final OrderView order = OrderCodec.image(image, known);
         final boolean isCopy = image.isReading() && null != projection.order(order.orderId());

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Collects one page of an account's orders or trades across its markets, in memory proportional to the page. */
-final class PageCollector<T extends HistoryEntry>
+final class PageCollector<T extends EvictableRecord>
 {
-    private static final Comparator<HistoryEntry> BY_ID = Comparator.comparingLong(HistoryEntry::entryId);
-    private static final Comparator<HistoryEntry> BY_TIME =
-        Comparator.comparingLong(HistoryEntry::timeNs).thenComparing(BY_ID);
+    private static final Comparator<EvictableRecord> BY_ID = Comparator.comparingLong(EvictableRecord::entryId);
+    private static final Comparator<EvictableRecord> BY_TIME =
+        Comparator.comparingLong(EvictableRecord::timeNs).thenComparing(BY_ID);
     private static final long MAX_SURPLUS = 4_096;
 
     private final HistoryQuery query;
     private final List<T> entries = new ArrayList<>();
     private final List<Source<T>> sources = new ArrayList<>();
 
-    private record Source<T extends HistoryEntry>(BoundedHistory<T> history, boolean hasAllWanted)
+    private record Source<T extends EvictableRecord>(BoundedHistory<T> history, boolean hasAllWanted)
     {
     }
 

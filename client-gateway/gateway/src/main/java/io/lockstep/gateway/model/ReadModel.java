@@ -108,7 +108,7 @@ public final class ReadModel
     }
 
     /** Callable from any thread, and the result is thread-safe. */
-    public OrderRates orderRates()
+    public OrderRateTracker orderRates()
     {
         return state.orderRates;
     }

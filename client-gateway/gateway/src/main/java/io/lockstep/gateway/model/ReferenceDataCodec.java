@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes assets and instruments to a {@link ModelImage}, or reads them from one. */
+/** Writes assets and instruments to a {@link ModelSerializer}, or reads them from one. */
 final class ReferenceDataCodec
 {
     private static final Asset NO_ASSET = new Asset(0, "", 0);
@@ -22,7 +22,7 @@ final class ReferenceDataCodec
     {
     }
 
-    static ReferenceData image(final ModelImage image, final ReferenceData known)
+    static ReferenceData image(final ModelSerializer image, final ReferenceData known)
     {
         final List<Asset> assets = new ArrayList<>(known.assets());
         image.each(assets, NO_ASSET, (asset) -> image(image, asset));
@@ -42,12 +42,12 @@ final class ReferenceDataCodec
         return ReferenceData.of(assets, instruments, idsByName);
     }
 
-    private static Asset image(final ModelImage image, final Asset asset)
+    private static Asset image(final ModelSerializer image, final Asset asset)
     {
         return new Asset(image.value(asset.assetId()), image.text(asset.code()), image.value(asset.scale()));
     }
 
-    private static Instrument image(final ModelImage image, final Instrument known)
+    private static Instrument image(final ModelSerializer image, final Instrument known)
     {
         return new Instrument(
             image.value(known.instrumentId()), image.text(known.symbol()), image(image, known.base()),

@@ -213,7 +213,8 @@ public final class SnapshotModelBuilder
 
     private void onOrderRates(final OrderRateRecordDecoder record)
     {
-        final OrderRates.Limits limits = new OrderRates.Limits(record.ordersPer10Seconds(), record.ordersPerDay());
+        final OrderRateTracker.Limits limits =
+            new OrderRateTracker.Limits(record.ordersPer10Seconds(), record.ordersPerDay());
         if (OrderRateRecordDecoder.accountIdNullValue() == record.accountId())
         {
             model.orderRates().set(limits);

@@ -9,7 +9,7 @@ public record TradeView(
 {
     static final TradeView NONE = new TradeView(0, 0, 0, 0, 0, false);
 
-    TradeView image(final ModelImage image)
+    TradeView image(final ModelSerializer image)
     {
         return new TradeView(
             image.value(tradeId), image.value(price), image.value(quantity), image.value(quoteAmount),

@@ -61,7 +61,7 @@ final class TradeWindow
         }
 
         /** Saves {@code known}, or loads a new instance. */
-        private static Slice image(final ModelImage image, final Slice known)
+        private static Slice image(final ModelSerializer image, final Slice known)
         {
             final long firstMs = image.value(known.firstMs);
             final long firstTradeId = image.value(known.firstTradeId);
@@ -207,7 +207,7 @@ final class TradeWindow
         }
     }
 
-    void image(final ModelImage image)
+    void image(final ModelSerializer image)
     {
         image.each(slices, new Slice(0, TradeView.NONE), (slice) -> Slice.image(image, slice));
         sliceBits = image.value(sliceBits);

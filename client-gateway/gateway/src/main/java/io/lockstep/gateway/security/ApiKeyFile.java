@@ -1,6 +1,6 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.settings.PropertiesText;
+import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.TextFile;
@@ -88,8 +88,8 @@ public final class ApiKeyFile
         {
             throw new IllegalArgumentException(file + ": must be readable by its owner only (chmod 600)");
         }
-        final Map<String, Map<String, PropertiesText.Entry>> partsByKey = new TreeMap<>();
-        for (final PropertiesText.Entry entry : PropertiesText.parse(TextFile.read(file)))
+        final Map<String, Map<String, PropertiesParser.Entry>> partsByKey = new TreeMap<>();
+        for (final PropertiesParser.Entry entry : PropertiesParser.parse(TextFile.read(file)))
         {
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
@@ -277,9 +277,9 @@ public final class ApiKeyFile
         // ISO-8859-1 round-trips every byte, even invalid UTF-8.
         final Charset exact = StandardCharsets.UTF_8.equals(charset) ? StandardCharsets.ISO_8859_1 : charset;
         // Trim the blank lines that preceded the removed key.
-        final byte[] rest = PropertiesText.without(new String(present, exact), (name) -> isOf(oldName, name))
+        final byte[] rest = PropertiesParser.without(new String(present, exact), (name) -> isOf(oldName, name))
             .replaceFirst("\n{2,}$", "\n").getBytes(exact);
-        if (PropertiesText.parse(TextFile.decode(file.toString(), rest)).stream()
+        if (PropertiesParser.parse(TextFile.decode(file.toString(), rest)).stream()
             .anyMatch((entry) -> isOf(oldName, entry.key())))
         {
             throw new IOException(file + ": cannot isolate the lines of key " + oldName + "; remove them by hand");
@@ -317,8 +317,8 @@ public final class ApiKeyFile
     {
         final StringJoiner permissions = new StringJoiner(",");
         key.permissions().forEach((permission) -> permissions.add(permission.name()));
-        final String prefix = "\nkey." + PropertiesText.escape(key.key()).replaceAll("[=: ]", "\\\\$0");
-        return prefix + '.' + key.credential().propertyName() + '=' + PropertiesText.escape(key.credential().text()) +
+        final String prefix = "\nkey." + PropertiesParser.escape(key.key()).replaceAll("[=: ]", "\\\\$0");
+        return prefix + '.' + key.credential().propertyName() + '=' + PropertiesParser.escape(key.credential().text()) +
             prefix + ".account=" + key.accountId() +
             prefix + ".permissions=" + permissions +
             (key.addresses().texts().isEmpty() ? "" : prefix + ".addresses=" + key.addresses()) +
@@ -352,7 +352,7 @@ public final class ApiKeyFile
         }
     }
 
-    private static ApiKey keyOf(final Path file, final String key, final Map<String, PropertiesText.Entry> parts)
+    private static ApiKey keyOf(final Path file, final String key, final Map<String, PropertiesParser.Entry> parts)
     {
         return new ApiKey(
             key, credentialOf(file, key, parts.get(HmacSecret.NAME), parts.get(Ed25519Key.NAME)),
@@ -365,7 +365,7 @@ public final class ApiKeyFile
     }
 
     private static Credential credentialOf(
-        final Path file, final String key, final PropertiesText.Entry secret, final PropertiesText.Entry publicKey)
+        final Path file, final String key, final PropertiesParser.Entry secret, final PropertiesParser.Entry publicKey)
     {
         if (null != publicKey)
         {
@@ -392,7 +392,7 @@ public final class ApiKeyFile
         return HmacSecret.of(secret.value());
     }
 
-    private static <T> T valueOf(final PropertiesText.Entry entry, final Rule<T> rule, final T otherwise)
+    private static <T> T valueOf(final PropertiesParser.Entry entry, final Rule<T> rule, final T otherwise)
     {
         return null == entry ? otherwise : rule.read(entry);
     }

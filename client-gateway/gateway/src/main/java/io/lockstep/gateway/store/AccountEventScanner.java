@@ -40,7 +40,7 @@ final class AccountEventScanner
     void within(final long startNs, final long endNs)
     {
         final boolean isWhole = !times(0, List.of(1L)).isEmpty();
-        final TimeSearch search = new TimeSearch(NUMBERS_PER_BUCKET, isWhole ? 0 : newest(), this::times);
+        final EventTimeSearcher search = new EventTimeSearcher(NUMBERS_PER_BUCKET, isWhole ? 0 : newest(), this::times);
         first = search.firstAt(TimeUnit.NANOSECONDS.toMillis(startNs));
         last = search.firstAt(TimeUnit.NANOSECONDS.toMillis(endNs) + 1) - 1;
     }

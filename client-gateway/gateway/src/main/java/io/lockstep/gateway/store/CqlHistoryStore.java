@@ -11,7 +11,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.OrderState;
 import io.lockstep.settings.Endpoint;
-import io.lockstep.settings.StoreAccess;
+import io.lockstep.settings.StoreCredentials;
 import org.agrona.concurrent.NanoClock;
 
 import java.net.InetSocketAddress;
@@ -38,7 +38,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         final Collection<InetSocketAddress> contacts,
         final String datacenter,
         final String keyspace,
-        final StoreAccess access,
+        final StoreCredentials access,
         final NanoClock clock)
     {
         this(() -> contacts.stream().map((contact) -> new Endpoint(contact.getHostString(), contact.getPort()))
@@ -50,7 +50,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         final Supplier<List<InetSocketAddress>> contacts,
         final String datacenter,
         final String keyspace,
-        final StoreAccess access,
+        final StoreCredentials access,
         final NanoClock clock)
     {
         this.store = new StoreSession(contacts, datacenter, keyspace, access);

@@ -10,9 +10,9 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.settings.KeyLine;
+import io.lockstep.settings.KeyFileEntry;
 import io.lockstep.settings.SettingsException;
-import io.lockstep.settings.StoreAccess;
+import io.lockstep.settings.StoreCredentials;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +40,7 @@ final class StoreSession implements AutoCloseable
     private final Supplier<List<InetSocketAddress>> contacts;
     private final String datacenter;
     private final String keyspace;
-    private final StoreAccess access;
+    private final StoreCredentials access;
     private volatile CqlSession session;
     private long nextReconnectNs = System.nanoTime();
     private boolean isClosed;
@@ -49,7 +49,7 @@ final class StoreSession implements AutoCloseable
         final Supplier<List<InetSocketAddress>> contacts,
         final String datacenter,
         final String keyspace,
-        final StoreAccess access)
+        final StoreCredentials access)
     {
         this.access = access;
         this.contacts = contacts;
@@ -121,7 +121,7 @@ final class StoreSession implements AutoCloseable
                     .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
                     .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
                     .build());
-            final KeyLine login = access.login();
+            final KeyFileEntry login = access.login();
             if (null != login)
             {
                 builder.withAuthCredentials(login.name(), login.secret());

@@ -13,13 +13,13 @@ final class TradeTimeIndex
     private static final long IDS_PER_SEARCH = 100_000;
 
     private final StoreSession store;
-    private final TimeSearch search;
+    private final EventTimeSearcher search;
 
     /** {@code newest} is the id of the last stored trade that the query needs; 0 if unknown. */
     TradeTimeIndex(final StoreSession store, final long newest)
     {
         this.store = store;
-        this.search = new TimeSearch(IDS_PER_SEARCH, newest, this::times);
+        this.search = new EventTimeSearcher(IDS_PER_SEARCH, newest, this::times);
     }
 
     private Map<Long, Long> times(final long bucket, final List<Long> tradeIds)

@@ -43,12 +43,12 @@ final class MarketStreams
         this.instrument = instrument;
         this.book = book;
         this.outbox = outbox;
-        this.trades = topics(hub, StreamKinds.TRADE);
-        this.aggregateTrades = topics(hub, StreamKinds.AGGREGATE_TRADE);
-        this.bestPrices = topics(hub, StreamKinds.BEST_PRICES);
-        this.fastDepths = List.of(topics(hub, StreamKinds.DEPTH + StreamKinds.FAST));
+        this.trades = topics(hub, StreamKindParser.TRADE);
+        this.aggregateTrades = topics(hub, StreamKindParser.AGGREGATE_TRADE);
+        this.bestPrices = topics(hub, StreamKindParser.BEST_PRICES);
+        this.fastDepths = List.of(topics(hub, StreamKindParser.DEPTH + StreamKindParser.FAST));
         this.slowDepths =
-            List.of(topics(hub, StreamKinds.DEPTH), topics(hub, StreamKinds.DEPTH + StreamKinds.SLOW));
+            List.of(topics(hub, StreamKindParser.DEPTH), topics(hub, StreamKindParser.DEPTH + StreamKindParser.SLOW));
         this.snapshots = new SnapshotStreams(instrument, book, outbox);
         this.levelsBefore = new LevelChangeDetector(book);
         this.fastChanges = new LevelChanges(book);
@@ -154,7 +154,7 @@ final class MarketStreams
 
     private List<Topic> topics(final StreamHub hub, final String kind)
     {
-        return hub.topics(StreamKinds.nameOf(instrument, kind));
+        return hub.topics(StreamKindParser.nameOf(instrument, kind));
     }
 
     private void publishChanges(

@@ -37,17 +37,17 @@ final class SnapshotStreams
     /** Called when a stream gets its first subscription. Ignores kinds other than partial depth and klines. */
     void open(final String kind, final List<Topic> topics)
     {
-        if (kind.startsWith(StreamKinds.CANDLES))
+        if (kind.startsWith(StreamKindParser.CANDLES))
         {
             candles.add(new CandleStream(
-                instrument, book, StreamKinds.intervalOf(kind), StreamKinds.offsetMs(kind), topics));
+                instrument, book, StreamKindParser.intervalOf(kind), StreamKindParser.offsetMs(kind), topics));
         }
-        else if (kind.startsWith(StreamKinds.DEPTH))
+        else if (kind.startsWith(StreamKindParser.DEPTH))
         {
-            final String limit = StreamKinds.withoutSpeed(kind).substring(StreamKinds.DEPTH.length());
+            final String limit = StreamKindParser.withoutSpeed(kind).substring(StreamKindParser.DEPTH.length());
             if (!limit.isEmpty())
             {
-                levels.add(new Levels(Integer.parseInt(limit), kind.endsWith(StreamKinds.FAST), topics));
+                levels.add(new Levels(Integer.parseInt(limit), kind.endsWith(StreamKindParser.FAST), topics));
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.stream;
 
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ListenKeyRegistry;
@@ -17,11 +17,11 @@ public final class StreamNameResolver
     private static final int MAX_LENGTH = 64;
     private static final Pattern LISTEN_KEY = Pattern.compile("^[0-9a-f]{64}$");
 
-    private final ClusterPort port;
+    private final AsyncClusterClient port;
     private final StreamHub hub;
     private final ListenKeyRegistry listenKeys;
 
-    public StreamNameResolver(final ClusterPort port, final StreamHub hub, final ListenKeyRegistry listenKeys)
+    public StreamNameResolver(final AsyncClusterClient port, final StreamHub hub, final ListenKeyRegistry listenKeys)
     {
         this.listenKeys = listenKeys;
         this.port = port;
@@ -58,7 +58,7 @@ public final class StreamNameResolver
             }
             return hub.accountTopic(accountId, timeUnit);
         }
-        if (StreamKinds.isOfAllMarkets(name))
+        if (StreamKindParser.isOfAllMarkets(name))
         {
             return hub.topic(name, timeUnit);
         }
@@ -68,9 +68,9 @@ public final class StreamNameResolver
             throw unknown(name, "must be <symbol>@<stream>, at most " + MAX_LENGTH + " characters");
         }
         final String kind = name.substring(at + 1);
-        if (!StreamKinds.isOfAMarket(kind))
+        if (!StreamKindParser.isOfAMarket(kind))
         {
-            throw unknown(name, "the streams of a symbol are " + StreamKinds.legal());
+            throw unknown(name, "the streams of a symbol are " + StreamKindParser.legal());
         }
         final Instrument instrument =
             port.referenceData().instrument(name.substring(0, at).toUpperCase(Locale.ROOT));
@@ -83,7 +83,7 @@ public final class StreamNameResolver
             }
             throw unknown(name, "no such symbol");
         }
-        return hub.topic(StreamKinds.nameOf(instrument, kind), timeUnit);
+        return hub.topic(StreamKindParser.nameOf(instrument, kind), timeUnit);
     }
 
     private static RuntimeException unknown(final String name, final String rule)

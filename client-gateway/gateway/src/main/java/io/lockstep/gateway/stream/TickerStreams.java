@@ -46,7 +46,7 @@ final class TickerStreams
         for (final Kind of : kinds)
         {
             of.tickers.put(instrument.instrumentId(), new Ticker(
-                of.kind, instrument, book, hub.topics(StreamKinds.nameOf(instrument, of.kind.code()))));
+                of.kind, instrument, book, hub.topics(StreamKindParser.nameOf(instrument, of.kind.code()))));
         }
     }
 

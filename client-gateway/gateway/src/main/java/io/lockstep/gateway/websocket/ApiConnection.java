@@ -1,10 +1,10 @@
 package io.lockstep.gateway.websocket;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.http.FairnessQuota;
+import io.lockstep.gateway.http.RequestBurstLimiter;
 import io.lockstep.gateway.http.ResponseBuffers;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
@@ -40,7 +40,7 @@ final class ApiConnection extends WebSocketConnection
     /** The request weight of methods that have no HTTP route. */
     private static final int SESSION_WEIGHT = 2;
 
-    private final RequestGate gate;
+    private final ApiRequestFilter gate;
     private final LongSupplier epochMicros;
     private final StreamHub hub;
     private final TimeUnit timeUnit;
@@ -51,7 +51,7 @@ final class ApiConnection extends WebSocketConnection
     private final Map<String, ApiKey> readers = new HashMap<>();
     /** Received requests that await dispatch. The socket is not read while there are any. */
     private final Queue<byte[]> waiting = new ArrayDeque<>();
-    private final FairnessQuota turn = new FairnessQuota();
+    private final RequestBurstLimiter turn = new RequestBurstLimiter();
     private final long connectedUs;
     /** The id of the subscription that was made with the session's logon and ends at logout; null if there is none. */
     private String logonSubscriptionId;
@@ -69,7 +69,7 @@ final class ApiConnection extends WebSocketConnection
      */
     ApiConnection(
         final StreamHub hub,
-        final RequestGate gate,
+        final ApiRequestFilter gate,
         final LongSupplier epochMicros,
         final TimeUnit timeUnit,
         final InetAddress address,
@@ -255,7 +255,7 @@ final class ApiConnection extends WebSocketConnection
         {
             throw ApiErrors.notPermitted("userDataStream.subscribe: session.logon comes first");
         }
-        RequestGate.require(key, Permission.READ);
+        ApiRequestFilter.require(key, Permission.READ);
         final Topic topic = hub.accountTopic(key.accountId(), timeUnit);
         if (reads(topic))
         {

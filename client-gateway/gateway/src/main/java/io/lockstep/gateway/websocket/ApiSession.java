@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.api.RequestGate;
-import io.lockstep.gateway.api.RequestGate.NamedRequest;
+import io.lockstep.gateway.api.ApiRequestFilter;
+import io.lockstep.gateway.api.ApiRequestFilter.NamedRequest;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.RecvWindowValidator;
@@ -25,7 +25,7 @@ final class ApiSession
     private static final String API_KEY = "apiKey";
     private static final String SIGNATURE = "signature";
 
-    private final RequestGate gate;
+    private final ApiRequestFilter gate;
     private final String timeUnit;
     private final InetAddress address;
     private final LongSupplier epochMicros;
@@ -33,7 +33,7 @@ final class ApiSession
 
     /** {@code address} is the client's; null exempts it from address limits. */
     ApiSession(
-        final RequestGate gate, final TimeUnit timeUnit, final InetAddress address, final LongSupplier epochMicros)
+        final ApiRequestFilter gate, final TimeUnit timeUnit, final InetAddress address, final LongSupplier epochMicros)
     {
         this.address = address;
         this.gate = gate;

@@ -2,7 +2,7 @@ package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.http.LingeringClose;
+import io.lockstep.gateway.http.LingeringCloseHandler;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -122,7 +122,7 @@ final class Handshake
         {
             response.headers().set(HttpHeaderNames.RETRY_AFTER, error.retryAfterSeconds());
         }
-        LingeringClose.after(context.writeAndFlush(response));
+        LingeringCloseHandler.after(context.writeAndFlush(response));
     }
 
     private static void require(final boolean isMet, final String rule)

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.websocket;
 
-import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ConnectionUpgrade;
@@ -39,7 +39,7 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
     private final StreamHub hub;
     private final StreamNameResolver names;
     private final WebSocketLimits limits;
-    private final RequestGate gate;
+    private final ApiRequestFilter gate;
     private final LongSupplier epochMicros;
     private final AtomicInteger count = new AtomicInteger();
     private final Set<WebSocketConnection> connections = ConcurrentHashMap.newKeySet();
@@ -47,7 +47,7 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
     public WebSocketAcceptor(
         final StreamHub hub,
         final StreamNameResolver names,
-        final RequestGate gate,
+        final ApiRequestFilter gate,
         final WebSocketLimits limits,
         final LongSupplier epochMicros)
     {

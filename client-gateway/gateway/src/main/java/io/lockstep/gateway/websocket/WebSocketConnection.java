@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.http.LingeringClose;
+import io.lockstep.gateway.http.LingeringCloseHandler;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.Subscription;
@@ -379,6 +379,6 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     {
         isClosing = true;
         unsubscribeAll();
-        LingeringClose.after(context.writeAndFlush(closeFrame));
+        LingeringCloseHandler.after(context.writeAndFlush(closeFrame));
     }
 }

@@ -99,7 +99,7 @@ class AnswerCostTest
         final CompletableFuture<String> answered = new CompletableFuture<>();
 
         http.gate.dispatch(
-            new RequestGate.NamedRequest(
+            new ApiRequestFilter.NamedRequest(
                 "GET", parts[0], params, null, null, () -> http.keys.find("alice"), null, () -> new byte[0]),
             (status, type, body) -> answered.complete(status + " " + Thread.currentThread().getName()));
 

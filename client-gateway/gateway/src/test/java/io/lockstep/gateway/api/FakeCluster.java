@@ -2,13 +2,13 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.client.RecordedClient;
 import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.ReferenceData;
 
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A cluster port over a real read model, with its own thread and outcomes that the test supplies. */
-public final class FakeCluster implements ClusterPort, AutoCloseable
+public final class FakeCluster implements AsyncClusterClient, AutoCloseable
 {
     private static final int MAX_HISTORY = 10_000;
 
@@ -114,7 +114,7 @@ public final class FakeCluster implements ClusterPort, AutoCloseable
     }
 
     @Override
-    public OrderRates orderRates()
+    public OrderRateTracker orderRates()
     {
         return model.orderRates();
     }

@@ -57,7 +57,7 @@ public final class HttpFixture implements AutoCloseable
     public final ApiKeyFile.NewKey cashier;
     public final ApiKeyFile.NewKey admin;
     final HttpServer server;
-    public final RequestGate gate;
+    public final ApiRequestFilter gate;
     private final WebSocketAcceptor webSockets;
     public volatile long clockAheadMs;
     /** The CQL store's content; null if there is no store. */

@@ -20,7 +20,7 @@ class RequestMetricsTest
     @TempDir
     private Path directory;
 
-    private static String scrape(final RequestGate gate)
+    private static String scrape(final ApiRequestFilter gate)
     {
         final Scrape scrape = new Scrape(new MetricList().addAll(RequestMetrics.all()));
         gate.counts().addTo(scrape);

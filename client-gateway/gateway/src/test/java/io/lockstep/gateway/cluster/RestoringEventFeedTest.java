@@ -3,8 +3,8 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
-import io.lockstep.gateway.model.HeapEstimate;
-import io.lockstep.gateway.model.ModelImage;
+import io.lockstep.gateway.model.HeapEstimator;
+import io.lockstep.gateway.model.ModelSerializer;
 import io.lockstep.gateway.model.ModelText;
 import io.lockstep.gateway.model.ModelWriter;
 import io.lockstep.gateway.model.ReadModel;
@@ -113,7 +113,7 @@ class RestoringEventFeedTest
     {
         beginnings.clear();
         final Path file = directory.resolve("model");
-        final ModelFeed feed = new ModelFeed();
+        final ModelUpdater feed = new ModelUpdater();
         final RestoringEventFeed events = new RestoringEventFeed(
             feed, new ModelLoader(file, (minEventSeq, stop) -> snapshot(minEventSeq), maxEventsToRead, maxHeapBytes),
             new ModelSaver(file),
@@ -176,7 +176,7 @@ class RestoringEventFeedTest
     void shouldNotBuildASecondModelThatTheHeapCannotHold()
     {
         hasSnapshot = true;
-        maxHeapBytes = HeapEstimate.neededBytes(2 * snapshot(0).model().heapBytes()) - 1;
+        maxHeapBytes = HeapEstimator.neededBytes(2 * snapshot(0).model().heapBytes()) - 1;
         assertTrue(run(10).isHistoryMissing());
         assertEquals(List.of(snapshot(0).eventSeq()), beginnings);
     }
@@ -250,7 +250,7 @@ class RestoringEventFeedTest
     private long[] writeFile(final boolean isOfThisHistory) throws IOException
     {
         final ReadModel model = new ReadModel();
-        final ModelImage image = ModelImage.empty();
+        final ModelSerializer image = ModelSerializer.empty();
         ModelWriter writer = null;
         ModelFile.Output output = null;
         long before = 0;

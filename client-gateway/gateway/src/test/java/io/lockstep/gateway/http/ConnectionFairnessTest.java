@@ -1,7 +1,7 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.api.RequestGate;
 import io.lockstep.gateway.api.Router;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -31,7 +31,7 @@ class ConnectionFairnessTest
 {
     private final List<EmbeddedChannel> channels = new ArrayList<>();
     private final Router router = new Router();
-    private final RequestGate gate = new RequestGate(router, null, () -> 0);
+    private final ApiRequestFilter gate = new ApiRequestFilter(router, null, () -> 0);
 
     @AfterEach
     void close()
@@ -106,7 +106,7 @@ class ConnectionFairnessTest
             sent.complete(null);
             other.getInputStream().readAllBytes();
 
-            assertTrue(served.lastIndexOf("/other") <= 1 + 4 * FairnessQuota.REQUESTS, served.toString());
+            assertTrue(served.lastIndexOf("/other") <= 1 + 4 * RequestBurstLimiter.REQUESTS, served.toString());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.http;
 
-import io.lockstep.gateway.api.RequestGate;
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.Router;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -34,7 +34,8 @@ class ConnectionTest
             call.replyText(200, "here");
         }));
         channel.freezeTime();
-        channel.pipeline().addLast(new ConnectionInitializer(1, 1_024, new RequestGate(router, null, () -> 0), null));
+        channel.pipeline()
+            .addLast(new ConnectionInitializer(1, 1_024, new ApiRequestFilter(router, null, () -> 0), null));
     }
 
     @AfterEach

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.http;
 
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.HttpFixture;
-import io.lockstep.gateway.api.RequestGate;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
@@ -157,7 +157,7 @@ public class ProtocolTest
     {
         final Router router = new Router();
         router.open("GET", "/", sync((call) -> call.replyText(200, "here")));
-        return new HttpServer(hosts, port, 1, 16, 1_024, new RequestGate(router, null, () -> 0), null);
+        return new HttpServer(hosts, port, 1, 16, 1_024, new ApiRequestFilter(router, null, () -> 0), null);
     }
 
     private static void assertAnswers(final InetAddress address, final int port) throws IOException

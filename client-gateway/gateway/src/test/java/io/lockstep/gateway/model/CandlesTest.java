@@ -26,7 +26,7 @@ class CandlesTest
     private static final long HOUR_MS = 60 * MINUTE_MS;
     private static final long DAY_MS = 24 * HOUR_MS;
 
-    private final Candles candles = new Candles(new CandlePool(Candles.MAX_CANDLES));
+    private final Candles candles = new Candles(new CandleEvictor(Candles.MAX_CANDLES));
     private final List<TradeView> trades = new ArrayList<>();
 
     private void trade(final long timeMs, final long price, final long quantity)
@@ -174,7 +174,7 @@ class CandlesTest
     @Test
     void shouldTakeRoomFromTheLongestSeries()
     {
-        final CandlePool pool = new CandlePool(1_000);
+        final CandleEvictor pool = new CandleEvictor(1_000);
         final Candles quiet = new Candles(pool);
         final Candles busy = new Candles(pool);
         quiet.add(new TradeView(1, 7, 1, 1, TimeUnit.MILLISECONDS.toNanos(BEGIN_MS), true));

@@ -19,7 +19,7 @@ public final class ModelText
     public static Map<String, String> of(final ReadModel model)
     {
         final Map<String, String> parts = new TreeMap<>();
-        final ModelImage image = ModelImage.empty();
+        final ModelSerializer image = ModelSerializer.empty();
         model.state().image(image);
         parts.put("common", text(image));
         for (final long accountId : accountIds(model))
@@ -42,7 +42,7 @@ public final class ModelText
     public static Map<String, String> present(final ReadModel model)
     {
         final Map<String, String> parts = new TreeMap<>();
-        final ModelImage image = ModelImage.empty();
+        final ModelSerializer image = ModelSerializer.empty();
         ReferenceDataCodec.image(image, model.referenceData());
         parts.put("common", model.chainId() + " at " + model.eventSeq() + ' ' + text(image));
         for (final long accountId : accountIds(model))
@@ -87,7 +87,7 @@ public final class ModelText
             " in list " + order.orderListId() + " trails " + order.trailingDelta();
     }
 
-    private static String text(final ModelImage image)
+    private static String text(final ModelSerializer image)
     {
         final String text = Arrays.toString(Arrays.copyOf(image.array(), image.length()));
         image.clear();

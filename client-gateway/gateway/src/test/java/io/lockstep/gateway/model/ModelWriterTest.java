@@ -64,7 +64,7 @@ public class ModelWriterTest
             else if (eventSeq >= beginAt && exchange.isLastOfCommand(eventSeq) && 0 == random.nextInt(3))
             {
                 writer = null == writer ? new ModelWriter(expected, PART_LENGTH) : writer;
-                final ModelImage image = ModelImage.empty();
+                final ModelSerializer image = ModelSerializer.empty();
                 final boolean isMore = writer.write(image);
                 parts.add(Arrays.copyOf(image.array(), image.length()));
                 if (!isMore)
@@ -96,7 +96,7 @@ public class ModelWriterTest
     private static ReadModel read(final List<byte[]> parts)
     {
         final ModelReader reader = new ModelReader();
-        parts.forEach((part) -> reader.read(ModelImage.of(part)));
+        parts.forEach((part) -> reader.read(ModelSerializer.of(part)));
         return reader.model();
     }
 
@@ -119,7 +119,7 @@ public class ModelWriterTest
         final List<byte[]> parts = new ArrayList<>();
         for (boolean isMore = true; isMore;)
         {
-            final ModelImage image = ModelImage.empty();
+            final ModelSerializer image = ModelSerializer.empty();
             isMore = writer.write(image);
             assertTrue(image.length() < 66 * 1024, image.length() + " bytes");
             parts.add(Arrays.copyOf(image.array(), image.length()));
@@ -132,15 +132,15 @@ public class ModelWriterTest
     {
         final int count = 120_000;
         final ModelWriter writer = new ModelWriter(withOrdersOfOneAccount(count));
-        writer.write(ModelImage.empty());
-        writer.write(ModelImage.empty());
+        writer.write(ModelSerializer.empty());
+        writer.write(ModelSerializer.empty());
         assertFalse(writer.isOverrun());
         for (int i = 1; i <= count; i++)
         {
             script.closed(i, 1001, Side.SELL, OrderStatus.CANCELED, CloseReason.USER_REQUEST, 0, 0, 1_000);
         }
         assertTrue(writer.isOverrun());
-        assertThrows(IllegalStateException.class, () -> writer.write(ModelImage.empty()));
+        assertThrows(IllegalStateException.class, () -> writer.write(ModelSerializer.empty()));
     }
 
     /** It had no orders that follow the price. */
@@ -158,7 +158,7 @@ public class ModelWriterTest
         boolean isMore = true;
         while (isMore)
         {
-            final ModelImage image = ModelImage.empty();
+            final ModelSerializer image = ModelSerializer.empty();
             image.format(1);
             isMore = writer.write(image);
             parts.add(Arrays.copyOf(image.array(), image.length()));
@@ -172,12 +172,12 @@ public class ModelWriterTest
     void shouldRejectWhatIsNotWhole()
     {
         final ModelWriter writer = new ModelWriter(new ReadModel());
-        final ModelImage first = ModelImage.empty();
+        final ModelSerializer first = ModelSerializer.empty();
         writer.write(first);
         final ModelReader reader = new ModelReader();
         assertThrows(IllegalArgumentException.class, reader::model);
-        reader.read(ModelImage.of(first.array()));
+        reader.read(ModelSerializer.of(first.array()));
         assertThrows(IllegalArgumentException.class, reader::model);
-        assertThrows(IllegalArgumentException.class, () -> reader.read(ModelImage.of(first.array())));
+        assertThrows(IllegalArgumentException.class, () -> reader.read(ModelSerializer.of(first.array())));
     }
 }

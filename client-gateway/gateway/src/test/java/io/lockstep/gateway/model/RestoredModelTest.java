@@ -32,7 +32,7 @@ class RestoredModelTest
     private final List<byte[]> parts = new ArrayList<>();
     private final EventScript script = new EventScript(this::onEvent);
     private ReadModel restored;
-    private int format = ModelImage.FORMAT;
+    private int format = ModelSerializer.FORMAT;
 
     private void onEvent(final UnsafeBuffer buffer, final int offset)
     {
@@ -44,7 +44,7 @@ class RestoredModelTest
     /** Write the next part; returns whether there is more. */
     private boolean write(final ModelWriter writer)
     {
-        final ModelImage image = ModelImage.empty();
+        final ModelSerializer image = ModelSerializer.empty();
         image.format(format);
         final boolean isMore = writer.write(image);
         parts.add(Arrays.copyOf(image.array(), image.length()));
@@ -60,7 +60,7 @@ class RestoredModelTest
             isMore = write(writer);
         }
         final ModelReader reader = new ModelReader();
-        parts.forEach((part) -> reader.read(ModelImage.of(part)));
+        parts.forEach((part) -> reader.read(ModelSerializer.of(part)));
         restored = reader.model();
         events.subList((int)restored.eventSeq(), events.size()).forEach(Runnable::run);
     }
@@ -142,9 +142,9 @@ class RestoredModelTest
         final OrderLists read = new OrderLists(2);
         for (final long accountId : new long[]{ALICE, BOB})
         {
-            final ModelImage image = ModelImage.empty();
+            final ModelSerializer image = ModelSerializer.empty();
             known.image(image, accountId, null, (orderId) -> null);
-            read.image(ModelImage.of(image.array()), accountId, null, (orderId) -> null);
+            read.image(ModelSerializer.of(image.array()), accountId, null, (orderId) -> null);
         }
 
         final OrderListView last = list(3, ALICE, 1, 400);
@@ -168,10 +168,10 @@ class RestoredModelTest
         list.add(order);
         known.restore(list);
         known.ended(order.orderId(), 400);
-        final ModelImage image = ModelImage.empty();
+        final ModelSerializer image = ModelSerializer.empty();
         image.format(format);
         known.image(image, ALICE, null, (orderId) -> null);
-        final ModelImage written = ModelImage.of(image.array());
+        final ModelSerializer written = ModelSerializer.of(image.array());
         written.format(format);
         final OrderLists read = new OrderLists(0);
         read.image(written, ALICE, new HistoryGap(9, 0, 900, 8), (orderId) -> null);

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.api.HttpFixture;
-import io.lockstep.gateway.http.FairnessQuota;
+import io.lockstep.gateway.http.RequestBurstLimiter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,7 @@ class HandshakeTest
     @Test
     void shouldCarryOutTheRequestsThatCameBeforeTheClose() throws IOException
     {
-        final int requests = 3 * FairnessQuota.REQUESTS;
+        final int requests = 3 * RequestBurstLimiter.REQUESTS;
         final List<byte[]> frames = new ArrayList<>();
         final List<String> listenKeys = new ArrayList<>();
         for (int i = 0; i < requests; i++)

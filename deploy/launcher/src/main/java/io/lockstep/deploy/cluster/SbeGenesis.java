@@ -1,7 +1,7 @@
 package io.lockstep.deploy.cluster;
 
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.ChainGenesis;
+import io.lockstep.deploy.parts.GenesisSender;
 import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
@@ -14,7 +14,7 @@ import java.util.Map;
  * effect. A cluster with events is raised to the latest feature level instead, which is safe because all nodes of an
  * instance run this release.
  */
-public final class SbeGenesis implements ChainGenesis
+public final class SbeGenesis implements GenesisSender
 {
     @Override
     public String ensure(final Instance instance)

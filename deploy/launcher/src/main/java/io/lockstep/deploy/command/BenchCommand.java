@@ -5,7 +5,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.parts.ToolCommand;
+import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
@@ -74,8 +74,8 @@ public final class BenchCommand implements Callable<Integer>
         final SourceTree sources = SourceTree.find();
         return switch (null == what ? "" : what)
         {
-            case CORE -> run(ToolCommand.comparison(sources, arguments));
-            case CLUSTER -> run(ToolCommand.cluster(sources, arguments));
+            case CORE -> run(ToolCommandFactory.comparison(sources, arguments));
+            case CLUSTER -> run(ToolCommandFactory.cluster(sources, arguments));
             case GATEWAY -> gateway(sources);
             case SETTLEMENT -> settlement(sources);
             case ISOLATION -> isolation(sources);
@@ -124,7 +124,7 @@ public final class BenchCommand implements Callable<Integer>
     {
         if (arguments.stream().anyMatch(List.of("-h", "--help")::contains))
         {
-            return run(ToolCommand.settlementBench(sources, arguments));
+            return run(ToolCommandFactory.settlementBench(sources, arguments));
         }
         return runOnOwn(sources, SETTLEMENT, Set.of(Instance.KAFKA, Instance.CASSANDRA),
             (parts) -> parts.settlementBenchCommand(arguments));

@@ -2,7 +2,7 @@ package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.parts.ToolCommand;
+import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import java.nio.file.Files;
@@ -31,6 +31,6 @@ abstract class BridgeToolCommand implements Callable<Integer>
     static int run(final String mainClass, final String... arguments)
     {
         return Foreground.run(mainClass.substring(mainClass.lastIndexOf('.') + 1), new ProcessBuilder(
-            ToolCommand.settlement(SourceTree.find(), mainClass, List.of(arguments))).inheritIO(), TIMEOUT_MS);
+            ToolCommandFactory.settlement(SourceTree.find(), mainClass, List.of(arguments))).inheritIO(), TIMEOUT_MS);
     }
 }

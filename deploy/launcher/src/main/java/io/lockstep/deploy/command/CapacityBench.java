@@ -3,7 +3,7 @@ package io.lockstep.deploy.command;
 import io.lockstep.client.InstrumentRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.deploy.cluster.ClusterClients;
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -11,7 +11,7 @@ import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.common.Side;
@@ -87,7 +87,7 @@ final class CapacityBench implements Callable<Integer>
 
     private final SourceTree sources;
     private final Instance instance;
-    private GatewayApi http;
+    private GatewayJsonClient http;
     private ApiKey trader;
 
     CapacityBench(final SourceTree sources)
@@ -119,7 +119,7 @@ final class CapacityBench implements Callable<Integer>
     private boolean run(final LocalExchange exchange)
     {
         exchange.up(Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY));
-        http = new GatewayApi(instance.settings().ports().gateway());
+        http = new GatewayJsonClient(instance.settings().ports().gateway());
         final long beginNs = System.nanoTime();
         final long filledEventSeq = fill();
         say("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
@@ -262,12 +262,12 @@ final class CapacityBench implements Callable<Integer>
     /** Returns 0 if the gateway does not respond. */
     private double metric(final String series)
     {
-        return StatusPage.get(instance.settings().ports().gateway(), "/metrics").body().lines()
+        return StatusPageClient.get(instance.settings().ports().gateway(), "/metrics").body().lines()
             .filter((line) -> line.startsWith(series + ' '))
             .mapToDouble((line) -> Double.parseDouble(line.substring(series.length()))).findFirst().orElse(0);
     }
 
-    private static GatewayApi.Reply answer(final GatewayApi.Reply reply)
+    private static GatewayJsonClient.Reply answer(final GatewayJsonClient.Reply reply)
     {
         require(200 == reply.code(), "unexpected gateway response: " + reply);
         return reply;

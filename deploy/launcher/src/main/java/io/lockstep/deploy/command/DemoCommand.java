@@ -10,7 +10,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.AbortOnInterrupt;
+import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ public final class DemoCommand implements Callable<Integer>
                 exchange.abort();
                 stop(instance, exchange);
             };
-            AbortOnInterrupt.during(undo, () ->
+            AbortShutdownHook.during(undo, () ->
             {
                 demonstrate(checks, instance, exchange);
                 return 0;

@@ -5,7 +5,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.AbortOnInterrupt;
+import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +66,7 @@ public final class NodeCommand implements Runnable
                 spec.commandLine().getOut().println(Instance.node(node) + " is already running");
                 return 0;
             }
-            return AbortOnInterrupt.during(exchange::abort, () ->
+            return AbortShutdownHook.during(exchange::abort, () ->
             {
                 exchange.startNode(node);
                 return 0;

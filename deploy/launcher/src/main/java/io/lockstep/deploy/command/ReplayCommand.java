@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.parts.ToolCommand;
+import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Foreground;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class ReplayCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        return Foreground.run("replay", new ProcessBuilder(ToolCommand.engines(
+        return Foreground.run("replay", new ProcessBuilder(ToolCommandFactory.engines(
             SourceTree.find(), "io.lockstep.benchmarks.replay.Replay", arguments)).inheritIO(), TIMEOUT_MS);
     }
 }

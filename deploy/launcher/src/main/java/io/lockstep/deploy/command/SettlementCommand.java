@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.SinkControl;
+import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.Progress;
@@ -73,7 +73,7 @@ public final class SettlementCommand implements Runnable
             description = "Shown in the status. Default: ${DEFAULT-VALUE}") final String reason)
     {
         final Instance instance = existing(instanceOption);
-        new SinkControl(instance).give(store.word(), "pause", reason);
+        new SinkControlClient(instance).give(store.word(), "pause", reason);
         final boolean paused = Await.until(PAUSED_WITHIN_MS, () -> note(instance, store.word()).startsWith("PAUSED"));
         report(instance, store.word(), paused);
         return paused ? 0 : 1;
@@ -108,7 +108,7 @@ public final class SettlementCommand implements Runnable
         }
         final Instance instance = existing(instanceOption);
         requireYes(confirmation, "write all rows after event " + eventSeq + " again");
-        new SinkControl(instance).give(CQL, "reset", Long.toString(eventSeq));
+        new SinkControlClient(instance).give(CQL, "reset", Long.toString(eventSeq));
         spec.commandLine().getOut().println(
             "reset requested; follow its progress with: " + instance.command("status"));
         return 0;
@@ -199,7 +199,7 @@ public final class SettlementCommand implements Runnable
 
     private int order(final Instance instance, final String sink, final String order, final String text)
     {
-        final SinkControl orders = new SinkControl(instance);
+        final SinkControlClient orders = new SinkControlClient(instance);
         orders.give(sink, order, text);
         final boolean isDone = orders.isDone(sink, order);
         if (isDone)

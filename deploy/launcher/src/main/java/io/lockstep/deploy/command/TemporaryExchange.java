@@ -7,7 +7,7 @@ import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.CleanUpOnInterrupt;
+import io.lockstep.deploy.process.CleanUpShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import java.io.IOException;
@@ -71,7 +71,7 @@ public final class TemporaryExchange
             deleteRemains();
             final LocalExchange exchange =
                 new LocalExchange(sources, instance, new Progress(openLog()), new SbeGenesis());
-            return CleanUpOnInterrupt.during(() -> discard(exchange), () -> use(exchange, settings, action));
+            return CleanUpShutdownHook.during(() -> discard(exchange), () -> use(exchange, settings, action));
         });
     }
 

@@ -8,7 +8,7 @@ import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.AbortOnInterrupt;
+import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Progress;
 import java.io.PrintWriter;
 import java.util.LinkedHashSet;
@@ -83,7 +83,7 @@ public final class UpCommand implements Callable<Integer>
         {
             exchange.setUp(wanted(instance, exchange));
             final Set<String> names = names(instance);
-            report(instance, exchange, AbortOnInterrupt.during(exchange::abort, () -> exchange.up(names)));
+            report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
             return 0;
         });
     }

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.GatewayApi;
-import io.lockstep.deploy.cluster.GatewayApi.Reply;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.cluster.GatewayJsonClient.Reply;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -38,12 +38,12 @@ final class DemoClient
 
     private static final Map<Integer, String> CODES = Map.of(BTC, "BTC", USDT, "USDT", ETH, "ETH");
 
-    private final GatewayApi http;
+    private final GatewayJsonClient http;
     private final ApiKey admin;
     private final ApiKey cashier;
     private final Map<Long, ApiKey> traders = new LinkedHashMap<>();
 
-    DemoClient(final GatewayApi http, final ApiKey admin, final ApiKey cashier)
+    DemoClient(final GatewayJsonClient http, final ApiKey admin, final ApiKey cashier)
     {
         this.http = http;
         this.admin = admin;
@@ -55,7 +55,7 @@ final class DemoClient
         return CODES.get(assetId);
     }
 
-    GatewayApi http()
+    GatewayJsonClient http()
     {
         return http;
     }

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.ClusterClients;
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatus;
@@ -119,7 +119,7 @@ record DemoContext(CheckReporter checks, Instance instance, LocalExchange exchan
     static String agreedStateHash(
         final CheckReporter checks, final DemoClient market, final Supplier<Map<String, Map<String, Object>>> nodes)
     {
-        final GatewayApi.Reply reply = market.administer("state-hash");
+        final GatewayJsonClient.Reply reply = market.administer("state-hash");
         final String hash = String.valueOf(reply.json().get("stateHash"));
         final String logPosition = String.valueOf(reply.json().get("logPosition"));
         checks.equal("state hash command", 200, reply.code());

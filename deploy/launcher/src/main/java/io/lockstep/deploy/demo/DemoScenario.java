@@ -1,6 +1,6 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.LocalExchange;
@@ -37,7 +37,7 @@ public final class DemoScenario
         {
             return;
         }
-        final DemoClient market = new DemoClient(new GatewayApi(settings.ports().gateway()),
+        final DemoClient market = new DemoClient(new GatewayJsonClient(settings.ports().gateway()),
             ApiKey.read(instance.apiKeyFile("ADMIN")), ApiKey.read(instance.apiKeyFile("CASHIER")));
         final DemoContext world = new DemoContext(checks, instance, exchange, market);
         final TradingSteps trading = new TradingSteps(world);

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.GatewayApi.Reply;
+import io.lockstep.deploy.cluster.GatewayJsonClient.Reply;
 import io.lockstep.deploy.parts.Json;
 
 import java.math.BigDecimal;

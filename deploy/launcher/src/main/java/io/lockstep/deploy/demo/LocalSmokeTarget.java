@@ -1,10 +1,10 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.tools.ApiKey;
 import java.util.LinkedHashMap;
@@ -17,9 +17,9 @@ public record LocalSmokeTarget(Instance instance, LocalExchange exchange) implem
     private static final String KEYSPACE = "trading";
 
     @Override
-    public GatewayApi http()
+    public GatewayJsonClient http()
     {
-        return new GatewayApi(instance.settings().ports().gateway());
+        return new GatewayJsonClient(instance.settings().ports().gateway());
     }
 
     @Override
@@ -29,18 +29,18 @@ public record LocalSmokeTarget(Instance instance, LocalExchange exchange) implem
     }
 
     @Override
-    public Map<String, StatusPage.Answer> pages(final String path)
+    public Map<String, StatusPageClient.Answer> pages(final String path)
     {
         final PortLayout ports = instance.settings().ports();
-        final Map<String, StatusPage.Answer> pages = new LinkedHashMap<>();
+        final Map<String, StatusPageClient.Answer> pages = new LinkedHashMap<>();
         for (int node = 0; node < ports.nodes().size(); node++)
         {
-            pages.put(Instance.node(node), StatusPage.get(ports.nodeHost(node), ports.nodeHttp(node), path));
+            pages.put(Instance.node(node), StatusPageClient.get(ports.nodeHost(node), ports.nodeHttp(node), path));
         }
-        pages.put(Instance.GATEWAY, StatusPage.get(ports.gateway(), path));
+        pages.put(Instance.GATEWAY, StatusPageClient.get(ports.gateway(), path));
         if (hasStores())
         {
-            pages.put(Instance.BRIDGE, StatusPage.get(ports.bridge(), path));
+            pages.put(Instance.BRIDGE, StatusPageClient.get(ports.bridge(), path));
         }
         return pages;
     }

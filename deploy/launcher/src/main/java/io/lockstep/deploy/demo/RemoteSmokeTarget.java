@@ -1,8 +1,8 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.parts.Json;
-import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.tools.ApiKey;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 public record RemoteSmokeTarget(URI gateway, List<String> processes, Path keys) implements SmokeTarget
 {
     @Override
-    public GatewayApi http()
+    public GatewayJsonClient http()
     {
-        return new GatewayApi(gateway);
+        return new GatewayJsonClient(gateway);
     }
 
     @Override
@@ -35,11 +35,11 @@ public record RemoteSmokeTarget(URI gateway, List<String> processes, Path keys) 
     }
 
     @Override
-    public Map<String, StatusPage.Answer> pages(final String path)
+    public Map<String, StatusPageClient.Answer> pages(final String path)
     {
-        final Map<String, StatusPage.Answer> pages = new LinkedHashMap<>();
-        processes.forEach((process) -> pages.put(process, StatusPage.get(URI.create("http://" + process), path)));
-        pages.put(gateway.toString(), StatusPage.get(gateway, path));
+        final Map<String, StatusPageClient.Answer> pages = new LinkedHashMap<>();
+        processes.forEach((process) -> pages.put(process, StatusPageClient.get(URI.create("http://" + process), path)));
+        pages.put(gateway.toString(), StatusPageClient.get(gateway, path));
         return pages;
     }
 

@@ -1,20 +1,20 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.GatewayApi;
-import io.lockstep.deploy.parts.StatusPage;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.tools.ApiKey;
 import java.util.Map;
 
 /** The exchange under a smoke test, local or remote. Single-threaded. */
 public interface SmokeTarget
 {
-    GatewayApi http();
+    GatewayJsonClient http();
 
     /** Returns an API key with this permission: ADMIN or CASHIER. */
     ApiKey key(String permission);
 
     /** Requests a status page from every process, and returns the responses by process name. */
-    Map<String, StatusPage.Answer> pages(String path);
+    Map<String, StatusPageClient.Answer> pages(String path);
 
     /** Returns the processes that are not ready, with reasons; empty if all are ready. */
     String notReady();

@@ -9,7 +9,7 @@ import static io.lockstep.deploy.demo.DemoClient.USDT;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.deploy.cluster.ClusterClients;
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
@@ -91,10 +91,10 @@ final class TradingSteps
         final String available)
     {
         final String what = (isDeposit ? "deposit of " : "withdrawal of ") + amount + " " + DemoClient.code(asset);
-        final GatewayApi.Reply first = market.transfer(isDeposit, requestId, account, asset, amount);
+        final GatewayJsonClient.Reply first = market.transfer(isDeposit, requestId, account, asset, amount);
         checks.equal(what, "200 available " + available, first.code() + " available " + first.json().get("avail"));
         checks.equal(what + " was new", false, first.json().get("duplicate"));
-        final GatewayApi.Reply second = market.transfer(isDeposit, requestId, account, asset, amount);
+        final GatewayJsonClient.Reply second = market.transfer(isDeposit, requestId, account, asset, amount);
         checks.equal("same request id again", "200 available " + available,
             second.code() + " available " + second.json().get("avail"));
         checks.equal("and it is marked as a duplicate", true, second.json().get("duplicate"));
@@ -102,12 +102,12 @@ final class TradingSteps
 
     void trade()
     {
-        final GatewayApi.Reply sell = market.limit(SELLER, "sell-1", "SELL", "0.01", "50000");
+        final GatewayJsonClient.Reply sell = market.limit(SELLER, "sell-1", "SELL", "0.01", "50000");
         sellOrderId = sell.json().get("orderId");
         checks.equal("SELL 0.01 at 50,000 by 1001", "NEW", sell.json().get("status"));
         world.balance(SELLER, BTC, 999_999_000_000L, 1_000_000);
 
-        final GatewayApi.Reply buy = market.limit(BUYER, "buy-1", "BUY", "0.01", "50000");
+        final GatewayJsonClient.Reply buy = market.limit(BUYER, "buy-1", "BUY", "0.01", "50000");
         buyOrderId = buy.json().get("orderId");
         checks.equal("BUY 0.01 at 50,000 by 1002", "FILLED", buy.json().get("status"));
         checks.equal("the SELL now", "FILLED", market.order(SELLER, sellOrderId).json().get("status"));
@@ -128,7 +128,7 @@ final class TradingSteps
 
     void restAndCancel()
     {
-        final GatewayApi.Reply order = market.limit(BUYER, "buy-2", "BUY", "0.01", "40000");
+        final GatewayJsonClient.Reply order = market.limit(BUYER, "buy-2", "BUY", "0.01", "40000");
         final Object orderId = order.json().get("orderId");
         checks.equal("BUY 0.01 at 40,000 by 1002 rests", "NEW", order.json().get("status"));
         world.balance(BUYER, USDT, 9_910_000_000_000L, 40_000_000_000L);
@@ -187,7 +187,7 @@ final class TradingSteps
     /** Sells over HTTP, and buys over an SBE session that was opened before the leader was killed. */
     void tradeAgain(final BlockingClient buyer)
     {
-        final GatewayApi.Reply sell = market.limitUntilAnswered(SELLER, "sell-2", "SELL", "0.01", "50000");
+        final GatewayJsonClient.Reply sell = market.limitUntilAnswered(SELLER, "sell-2", "SELL", "0.01", "50000");
         checks.equal("SELL 0.01 at 50,000 by 1001 over HTTP", "NEW", sell.json().get("status"));
         final OrderRequest order = sbeOrder("buy-3", Side.BUY, 10_000);
         final Reply bought = buyer.send((client) -> client.newOrder(order));

@@ -17,7 +17,8 @@ public final class BridgeStatus
     /** The eventSeq of the last event stored by each sink ({@code kafka}, {@code cql}); 0 if unknown. */
     public long[] storedSeqs(final String... sinks)
     {
-        final Map<String, Object> page = Json.object(StatusPage.get(instance.settings().ports().bridge(), "/status"));
+        final Map<String, Object> page =
+            Json.object(StatusPageClient.get(instance.settings().ports().bridge(), "/status"));
         return Arrays.stream(sinks).mapToLong((sink) ->
             Json.asObject(page.get(sink)).get("eventSeq") instanceof Number number ? number.longValue() : 0).toArray();
     }

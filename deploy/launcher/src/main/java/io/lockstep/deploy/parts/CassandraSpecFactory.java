@@ -68,8 +68,8 @@ public final class CassandraSpecFactory
             .filter((jar) -> jar.getFileName().toString().startsWith("jamm-"))
             .findFirst()
             .orElseThrow(() -> new CommandFailure("the jamm agent is missing from Cassandra's class path"));
-        final JavaCommand java = new JavaCommand(JavaHomes.cassandra(environment), instance, name)
-            .classesFrom(SharedCache.archives(sources, instance), Instance.CASSANDRA,
+        final JvmCommandBuilder java = new JvmCommandBuilder(JavaHomes.cassandra(environment), instance, name)
+            .classesFrom(CacheDirLocator.archives(sources, instance), Instance.CASSANDRA,
                 CdsArchives.isWrittenBy(settings.stores(), Instance.CASSANDRA, node))
             .options("-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent")
             .options("-XX:+UseTransparentHugePages")
@@ -103,7 +103,7 @@ public final class CassandraSpecFactory
             instance.dir(),
             instance.log(name),
             Integer.toString(settings.ports().cql()),
-            new CqlReadiness(StoreLayout.host(node), settings.ports().cql()),
+            new CqlReadinessProbe(StoreLayout.host(node), settings.ports().cql()),
             0,
             () -> prepare(renderYaml(settings, node), yaml, logback, data));
     }
@@ -114,7 +114,7 @@ public final class CassandraSpecFactory
      */
     private static List<String> shellPrefix()
     {
-        final String slack = JavaCommand.hasFewCores() ?
+        final String slack = JvmCommandBuilder.hasFewCores() ?
             "{ echo " + TIMER_SLACK_NS + " > /proc/self/timerslack_ns; } 2> /dev/null; " : "";
         final List<String> prefix = new ArrayList<>(List.of("sh", "-c", slack + "ulimit -l 64; exec \"$@\"", "sh"));
         if (Programs.has("setpriv") && "root".equals(System.getProperty("user.name")))
@@ -184,7 +184,7 @@ public final class CassandraSpecFactory
             unlogged_batch_across_partitions_warn_threshold: 200
             """.formatted(settings.ports().cqlStorage(), settings.ports().cql(), threads, StoreLayout.host(node),
             settings.stores().addresses(Instance.CASSANDRA, settings.ports().cqlStorage()),
-            JavaCommand.hasFewCores() ? SMALL_COMPACTION_MIB_PER_S : COMPACTION_MIB_PER_S) +
+            JvmCommandBuilder.hasFewCores() ? SMALL_COMPACTION_MIB_PER_S : COMPACTION_MIB_PER_S) +
             CassandraRingSettings.renderYaml(settings.stores(), node);
     }
 

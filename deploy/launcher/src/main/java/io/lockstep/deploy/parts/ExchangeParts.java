@@ -50,13 +50,13 @@ public final class ExchangeParts
     {
         this.sources = sources;
         this.instance = instance;
-        this.archives = SharedCache.archives(sources, instance);
+        this.archives = CacheDirLocator.archives(sources, instance);
     }
 
     /** @param hasStores whether the stores also run on this machine. */
     public ProcessSpec node(final int node, final boolean hasStores)
     {
-        final int groupCommitMs = hasStores && JavaCommand.hasFewCores() ? GROUP_COMMIT_MS : 0;
+        final int groupCommitMs = hasStores && JvmCommandBuilder.hasFewCores() ? GROUP_COMMIT_MS : 0;
         final InstanceSettings settings = instance.settings();
         final String name = Instance.node(node);
         final Path config = instance.config(name + ".properties");
@@ -145,10 +145,10 @@ public final class ExchangeParts
         final List<String> arguments = new ArrayList<>(options);
         arguments.add(bridgeConfig().toString());
         return bridgeJava(BENCH_HEAP).options("-Dlogback.configurationFile=logback-bench.xml").main(
-            classpath("benchmarks"), ToolCommand.SETTLEMENT_BENCH, arguments.toArray(String[]::new));
+            classpath("benchmarks"), ToolCommandFactory.SETTLEMENT_BENCH, arguments.toArray(String[]::new));
     }
 
-    private List<String> loadCommand(final JavaCommand java, final String mainClass, final List<String> options)
+    private List<String> loadCommand(final JvmCommandBuilder java, final String mainClass, final List<String> options)
     {
         final List<String> arguments = new ArrayList<>();
         if (options.stream().noneMatch(List.of("-h", "--help")::contains))
@@ -173,7 +173,7 @@ public final class ExchangeParts
             "--api-keys-file", instance.apiKeysFile().toString());
     }
 
-    private JavaCommand bridgeJava(final String heap)
+    private JvmCommandBuilder bridgeJava(final String heap)
     {
         return java(Instance.BRIDGE)
             .options("-Xms128m", "-Xmx" + heap, "-Dchronicle.analytics.disable=true").frugalCompiler();
@@ -190,7 +190,7 @@ public final class ExchangeParts
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config("gateway.properties");
         final List<String> command = java(Instance.GATEWAY)
-            .options(GatewayHeap.options(System.getenv()))
+            .options(GatewayHeapSizer.options(System.getenv()))
             // Listen on IPv6 too: many clients resolve localhost to ::1 first.
             .options("-Djava.net.preferIPv4Stack=false")
             .options(options)
@@ -221,17 +221,17 @@ public final class ExchangeParts
         final String name, final List<String> command, final String host, final int httpPort, final Runnable prepare)
     {
         return new ProcessSpec(name, command, instance.dir(), instance.log(name), Integer.toString(httpPort),
-            new HttpReadiness(host, httpPort), RETRY_FOR_MS, prepare);
+            new HttpReadinessProbe(host, httpPort), RETRY_FOR_MS, prepare);
     }
 
     private List<Path> classpath(final String module)
     {
-        return JarCache.copy(SharedCache.jars(sources, instance), sources.processClasspath(module));
+        return JarCache.copy(CacheDirLocator.jars(sources, instance), sources.processClasspath(module));
     }
 
-    private JavaCommand java(final String process)
+    private JvmCommandBuilder java(final String process)
     {
-        final JavaCommand command = new JavaCommand(JavaHomes.ours(), instance, process).options(OPENS)
+        final JvmCommandBuilder command = new JvmCommandBuilder(JavaHomes.ours(), instance, process).options(OPENS)
             // Without TCP_NODELAY, each status request waits 40 ms for the client's delayed ACK.
             .options("-Dsun.net.httpserver.nodelay=true");
         if (UNSAFE_WARNS_FROM_FEATURE <= Runtime.version().feature())

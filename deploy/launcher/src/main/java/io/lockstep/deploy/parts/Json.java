@@ -54,7 +54,7 @@ public final class Json
     }
 
     /** The fields of a status page; empty unless the response is a 200 with a JSON object. */
-    public static Map<String, Object> object(final StatusPage.Answer answer)
+    public static Map<String, Object> object(final StatusPageClient.Answer answer)
     {
         if (200 != answer.code())
         {

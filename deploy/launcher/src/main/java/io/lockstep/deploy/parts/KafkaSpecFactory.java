@@ -47,11 +47,11 @@ public final class KafkaSpecFactory
         final InstanceSettings settings = instance.settings();
         final String name = StoreLayout.process(Instance.KAFKA, broker);
         final Path config = instance.config(name + ".properties");
-        final JavaCommand java = new JavaCommand(JavaHomes.ours(), instance, name)
+        final JvmCommandBuilder java = new JvmCommandBuilder(JavaHomes.ours(), instance, name)
             // As in Kafka's own scripts, a batch that decompresses beyond the heap fails its request, not the broker.
             .options("-Xms64m", "-Xmx256m", "-XX:-ExitOnOutOfMemoryError")
             .quickCompiler()
-            .classesFrom(SharedCache.archives(sources, instance), Instance.KAFKA,
+            .classesFrom(CacheDirLocator.archives(sources, instance), Instance.KAFKA,
                 CdsArchives.isWrittenBy(settings.stores(), Instance.KAFKA, broker))
             .options(logging());
         return new ProcessSpec(
@@ -60,7 +60,7 @@ public final class KafkaSpecFactory
             instance.dir(),
             instance.log(name),
             Integer.toString(settings.ports().kafka()),
-            new KafkaReadiness(instance, StoreLayout.host(broker), settings.ports().kafka()),
+            new KafkaReadinessProbe(instance, StoreLayout.host(broker), settings.ports().kafka()),
             0,
             () -> prepare(settings, broker, config, instance.data(name)));
     }
@@ -127,7 +127,7 @@ public final class KafkaSpecFactory
     private void format(final InstanceSettings settings, final Path config)
     {
         final Path log = instance.log("kafka-format");
-        final List<String> command = new JavaCommand(JavaHomes.ours(), instance, "kafka-format")
+        final List<String> command = new JvmCommandBuilder(JavaHomes.ours(), instance, "kafka-format")
             .options("-Xmx64m", "-XX:TieredStopAtLevel=1")
             .options(logging())
             .main(sources.serverClasspath(MODULE), "kafka.tools.StorageTool",

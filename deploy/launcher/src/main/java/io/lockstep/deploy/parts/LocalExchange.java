@@ -35,14 +35,14 @@ public final class LocalExchange
     private final Instance instance;
     private final Progress progress;
     private final Supervisor supervisor;
-    private final ChainGenesis genesis;
+    private final GenesisSender genesis;
     private boolean isStartingStores;
     private String[] gatewayOptions = {};
     private IntFunction<List<String>> nodeStarter = (node) -> List.of();
 
     /** @param genesis initialises a cluster that starts empty. */
     public LocalExchange(
-        final SourceTree sources, final Instance instance, final Progress progress, final ChainGenesis genesis)
+        final SourceTree sources, final Instance instance, final Progress progress, final GenesisSender genesis)
     {
         this.sources = sources;
         this.instance = instance;
@@ -165,7 +165,7 @@ public final class LocalExchange
         final List<ProcessSpec> stores = specs(missing, instance.settings().stores().processes()::contains);
         final List<ProcessSpec> bridge = specs(missing, Instance.BRIDGE::equals);
         requireFreePorts(missing);
-        PrometheusFile.write(instance, sources.monitoring());
+        ScrapeConfigRenderer.write(instance, sources.monitoring());
         try
         {
             supervisor.expect(missing);
@@ -293,7 +293,7 @@ public final class LocalExchange
         }
         if (clean)
         {
-            SharedCache.archives(sources, instance).keep();
+            CacheDirLocator.archives(sources, instance).keep();
         }
         removeTraces();
         return clean;
@@ -368,7 +368,7 @@ public final class LocalExchange
             spec(name).command().stream().anyMatch((option) -> option.startsWith(CdsArchives.WRITE_OPTION)))
             .collect(Collectors.toSet());
         writing.forEach((name) -> supervisor.stop(name, STOP_TIMEOUT_MS));
-        SharedCache.archives(sources, instance).keep();
+        CacheDirLocator.archives(sources, instance).keep();
         up(writing);
     }
 

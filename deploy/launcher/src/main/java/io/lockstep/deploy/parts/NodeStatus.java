@@ -23,7 +23,7 @@ public final class NodeStatus
     public Map<String, Object> of(final int node)
     {
         final PortLayout ports = instance.settings().ports();
-        return Json.object(StatusPage.get(ports.nodeHost(node), ports.nodeHttp(node), "/status"));
+        return Json.object(StatusPageClient.get(ports.nodeHost(node), ports.nodeHttp(node), "/status"));
     }
 
     /** The leader's node id, or {@link #NO_LEADER}. */

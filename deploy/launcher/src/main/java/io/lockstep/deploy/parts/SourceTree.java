@@ -18,15 +18,15 @@ public final class SourceTree
      */
     private static final String FILES = "lockstep.files";
 
-    private final ModuleJars jars;
+    private final ClassPathResolver jars;
     private final Path instances;
     private final Path benchmarks;
     private final Path monitoring;
 
     public SourceTree(final Path root)
     {
-        jars = PackageJars.isAt(root) ? new PackageJars(root) : new CheckoutJars(root);
-        monitoring = (PackageJars.isAt(root) ? root : root.resolve("deploy")).resolve("monitoring");
+        jars = PackageJarResolver.isAt(root) ? new PackageJarResolver(root) : new CheckoutJarResolver(root);
+        monitoring = (PackageJarResolver.isAt(root) ? root : root.resolve("deploy")).resolve("monitoring");
         final String named = System.getProperty(FILES);
         final boolean isOwnFolder = null == named;
         instances = isOwnFolder ? root.resolve("deploy").resolve("target") : Path.of(named);
@@ -42,7 +42,7 @@ public final class SourceTree
         Path candidate = Path.of(null == home ? "" : home).toAbsolutePath().normalize();
         while (null != candidate)
         {
-            if (PackageJars.isAt(candidate) || Files.exists(candidate.resolve("deploy").resolve("lockstep")))
+            if (PackageJarResolver.isAt(candidate) || Files.exists(candidate.resolve("deploy").resolve("lockstep")))
             {
                 return new SourceTree(candidate);
             }

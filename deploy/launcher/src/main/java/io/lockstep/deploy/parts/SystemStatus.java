@@ -61,7 +61,7 @@ public final class SystemStatus
             final String reason = !wanted ? "left out" :
                 pid.isEmpty() ? "not running" : readiness(instance, name, port).reasonNotReady();
             final Map<String, Object> page = pid.isPresent() && ours ?
-                Json.object(StatusPage.get(port, "/status")) : Map.of();
+                Json.object(StatusPageClient.get(port, "/status")) : Map.of();
             entries.add(new Entry(name, pid.orElse(0), port, reason, page, wanted));
         }
     }
@@ -94,9 +94,9 @@ public final class SystemStatus
         final String host = StoreLayout.host(StoreLayout.replicaOf(name));
         return switch (StoreLayout.storeOf(name))
         {
-            case Instance.CASSANDRA -> new CqlReadiness(host, port);
-            case Instance.KAFKA -> new KafkaReadiness(instance, host, port);
-            default -> new HttpReadiness(host, port);
+            case Instance.CASSANDRA -> new CqlReadinessProbe(host, port);
+            case Instance.KAFKA -> new KafkaReadinessProbe(instance, host, port);
+            default -> new HttpReadinessProbe(host, port);
         };
     }
 

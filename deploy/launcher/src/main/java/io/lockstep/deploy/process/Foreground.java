@@ -24,7 +24,7 @@ public final class Foreground
         try
         {
             final Process process = builder.start();
-            return AbortOnInterrupt.during(() -> end(process), () -> await(name, process, timeoutMs));
+            return AbortShutdownHook.during(() -> end(process), () -> await(name, process, timeoutMs));
         }
         catch (final IOException ex)
         {

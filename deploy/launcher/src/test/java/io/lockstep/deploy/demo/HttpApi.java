@@ -1,15 +1,15 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.tools.ApiKey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Adapts {@link GatewayApi} to the names that the tests in the package {@code released} are written against. */
+/** Adapts {@link GatewayJsonClient} to the names that the tests in the package {@code released} are written against. */
 public final class HttpApi
 {
-    private final GatewayApi api;
+    private final GatewayJsonClient api;
 
     public record Key(String name, String secret)
     {
@@ -24,21 +24,21 @@ public final class HttpApi
     {
         public Map<String, Object> json()
         {
-            return new GatewayApi.Reply(code, body).json();
+            return new GatewayJsonClient.Reply(code, body).json();
         }
 
         public List<?> list()
         {
-            return new GatewayApi.Reply(code, body).list();
+            return new GatewayJsonClient.Reply(code, body).list();
         }
     }
 
     public HttpApi(final int port)
     {
-        api = new GatewayApi(port);
+        api = new GatewayJsonClient(port);
     }
 
-    public GatewayApi.Reply signed(final Key key, final String method, final String path, final String... query)
+    public GatewayJsonClient.Reply signed(final Key key, final String method, final String path, final String... query)
     {
         return api.signed(new ApiKey(key.name(), key.secret()), method, path, query);
     }

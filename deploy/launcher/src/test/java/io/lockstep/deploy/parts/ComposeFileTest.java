@@ -110,7 +110,7 @@ class ComposeFileTest
         for (final String heap : List.of("", "256m", "2047m", "2g", "20G"))
         {
             final String command = javaOf(Map.of(variable, heap), List.of("gateway", "gateway.properties"));
-            final List<String> options = GatewayHeap.options(Map.of(variable, heap));
+            final List<String> options = GatewayHeapSizer.options(Map.of(variable, heap));
             assertTrue(options.contains("-Xmx" + (heap.isEmpty() ? "1g" : heap)), heap);
             assertEquals(List.of("2g", "20G").contains(heap), !command.contains("UseSerialGC"), command);
             options.stream().filter((option) -> !"-XX:-UseSerialGC".equals(option))
@@ -118,7 +118,7 @@ class ComposeFileTest
         }
         for (final String heap : List.of("4", "255m", "4gb", "-1g"))
         {
-            assertThrows(CommandFailure.class, () -> GatewayHeap.options(Map.of(variable, heap)), heap);
+            assertThrows(CommandFailure.class, () -> GatewayHeapSizer.options(Map.of(variable, heap)), heap);
         }
     }
 

@@ -61,7 +61,7 @@ final class BillOfMaterials
         for (final Licence licence : library.licences())
         {
             final License named = new License();
-            final String id = Licences.idOf(licence);
+            final String id = LicenceWriter.idOf(licence);
             if (id.isEmpty())
             {
                 named.setName(licence.name());

@@ -26,13 +26,13 @@ public final class PackageBuilder
     public static void main(final String[] arguments) throws IOException
     {
         final Path root = Path.of(arguments[0]);
-        final PomFiles poms = new PomFiles(Path.of(arguments[1]));
+        final PomReader poms = new PomReader(Path.of(arguments[1]));
         final String version = arguments[2];
         final Instant time = Instant.parse(arguments[3]);
         final Path target = Path.of(arguments[4]);
 
         final String name = "lockstep-" + version;
-        final PackageFolder folder = new PackageFolder(target.resolve(name));
+        final PackageAssembler folder = new PackageAssembler(target.resolve(name));
         final SourceTree sources = new SourceTree(root);
         final Map<Boolean, List<String>> modules = ReactorModules.withClasspath(root).stream()
             .collect(Collectors.partitioningBy((module) -> isServer(root, module)));
@@ -53,9 +53,9 @@ public final class PackageBuilder
         ManualWriter.write(root, folder.root());
         final Collection<Library> libraries = folder.jars().entrySet().stream()
             .map((jar) -> poms.describe(jar.getKey(), jar.getValue())).toList();
-        Licences.write(libraries, folder.root().resolve("licences"));
+        LicenceWriter.write(libraries, folder.root().resolve("licences"));
         BillOfMaterials.write(libraries, version, time, target.resolve(name + "-sbom.json"));
-        TarGz.write(folder.root(), time, target.resolve(name + ".tar.gz"));
+        TarGzWriter.write(folder.root(), time, target.resolve(name + ".tar.gz"));
     }
 
     /** Kafka's and Cassandra's modules have no jar of their own, only a class path. */
@@ -63,7 +63,7 @@ public final class PackageBuilder
     {
         try
         {
-            return "pom".equals(Xml.text(Xml.read(root.resolve(module).resolve("pom.xml")), "packaging"));
+            return "pom".equals(XmlReader.text(XmlReader.read(root.resolve(module).resolve("pom.xml")), "packaging"));
         }
         catch (final IOException ex)
         {

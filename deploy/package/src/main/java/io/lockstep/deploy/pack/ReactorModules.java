@@ -28,10 +28,10 @@ final class ReactorModules
         {
             found.add(root.relativize(module).toString());
         }
-        final Element project = Xml.read(module.resolve("pom.xml"));
-        for (final Element modules : Xml.children(project, "modules"))
+        final Element project = XmlReader.read(module.resolve("pom.xml"));
+        for (final Element modules : XmlReader.children(project, "modules"))
         {
-            for (final Element child : Xml.children(modules, "module"))
+            for (final Element child : XmlReader.children(modules, "module"))
             {
                 collect(root, module.resolve(child.getTextContent().trim()).normalize(), found);
             }

@@ -68,7 +68,7 @@ public final class ClusterChaosRunner implements IntSupplier
         progress.say("seed " + seed);
         progress.say("starting three temporary nodes; log: " + own.log());
         if (own.use(settings(), (exchange) ->
-            run(new ClusterChaos(instance, exchange, progress, seed, reason), faults, mark)))
+            run(new ClusterChaosScenario(instance, exchange, progress, seed, reason), faults, mark)))
         {
             return 0;
         }
@@ -89,11 +89,11 @@ public final class ClusterChaosRunner implements IntSupplier
     {
         final PortLayout layout = options.ports().givenOrFree();
         return InstanceSettings.create(
-            options.isIsolated() ? layout.inSubnet(ClusterChaos.subnet()) : layout,
+            options.isIsolated() ? layout.inSubnet(ClusterChaosScenario.subnet()) : layout,
             options.isControl() ? Profile.FAST : Profile.DURABLE);
     }
 
-    private boolean run(final ClusterChaos chaos, final ClusterFaultPlan faults, final PidFile mark)
+    private boolean run(final ClusterChaosScenario chaos, final ClusterFaultPlan faults, final PidFile mark)
     {
         final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(options.minutes());
         mark.write(ProcessHandle.current().pid());

@@ -5,7 +5,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.BridgeStatus;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatus;
-import io.lockstep.deploy.parts.SinkControl;
+import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -150,13 +150,13 @@ final class LocalExchangeControl implements ExchangeControl
     @Override
     public void rebuild(final Store store)
     {
-        new SinkControl(instance).give(store.sink(), REBUILD, "");
+        new SinkControlClient(instance).give(store.sink(), REBUILD, "");
     }
 
     @Override
     public boolean isEmptied(final Store store)
     {
-        return !new SinkControl(instance).isPending(store.sink(), REBUILD);
+        return !new SinkControlClient(instance).isPending(store.sink(), REBUILD);
     }
 
     @Override

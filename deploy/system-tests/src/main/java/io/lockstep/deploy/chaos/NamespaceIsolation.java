@@ -1,6 +1,6 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.deploy.process.AbortOnInterrupt;
+import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -66,7 +66,7 @@ public final class NamespaceIsolation
             // Standard input stays a pipe from this process: see endWithCaller.
             final Process process = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-            return AbortOnInterrupt.during(() -> end(process), () -> await(process));
+            return AbortShutdownHook.during(() -> end(process), () -> await(process));
         }
         catch (final IOException ex)
         {

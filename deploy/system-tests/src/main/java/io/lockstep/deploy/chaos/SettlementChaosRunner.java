@@ -73,7 +73,7 @@ public final class SettlementChaosRunner implements IntSupplier
         {
             exchange.keepClasses(Set.of(Instance.KAFKA, Instance.CASSANDRA, Instance.BRIDGE));
         }
-        return new SettlementChaos(instance, exchange, progress, seed).run(
+        return new SettlementChaosScenario(instance, exchange, progress, seed).run(
             faults(), options.isShort() ? 1 : CHECKS, System.nanoTime() + TimeUnit.MINUTES.toNanos(options.minutes()));
     }
 

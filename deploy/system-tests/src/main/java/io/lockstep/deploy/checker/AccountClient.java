@@ -172,7 +172,7 @@ final class AccountClient
      */
     CompletableFuture<ActionResult> copy(final Request request)
     {
-        return Protocol.SBE != request.protocol() || SbeCommands.canCopy(request.kind()) ?
+        return Protocol.SBE != request.protocol() || SbeRequestMapper.canCopy(request.kind()) ?
             send(request, RunCounters.Note.COPIES) : retry(request);
     }
 

@@ -39,6 +39,7 @@ public final class ClientChaosRunner implements IntSupplier
         progress.say("starting a temporary exchange; log: " + own.log());
         final long seed = options.seed();
         return own.use(InstanceSettings.create(options.ports().givenOrFree(), Profile.FAST), (exchange) ->
-            new ClientChaos(instance, exchange, progress, options.isShort()).run(seed, options.seeds())) ? 0 : 1;
+            new ClientChaosScenario(instance, exchange, progress, options.isShort()).run(seed, options.seeds())) ?
+                0 : 1;
     }
 }

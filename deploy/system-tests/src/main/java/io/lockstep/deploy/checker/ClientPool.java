@@ -1,6 +1,6 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.Await;
@@ -53,7 +53,7 @@ final class ClientPool implements AutoCloseable
         final Set<Long> binanceAccounts = new HashSet<>();
         for (int i = 0; i < Markets.CLIENTS; i++)
         {
-            if (createKey(new GatewayApi(ports.gateway()), admin, markets.accountId(i), 1 == i % 2))
+            if (createKey(new GatewayJsonClient(ports.gateway()), admin, markets.accountId(i), 1 == i % 2))
             {
                 binanceAccounts.add(markets.accountId(i));
             }
@@ -82,11 +82,12 @@ final class ClientPool implements AutoCloseable
      * Creates the account's API key. Returns true if the key has Binance's client order id rule, which frees an id when
      * its order closes. An older gateway lacks that rule, and the key then gets the default rule.
      */
-    private boolean createKey(final GatewayApi api, final ApiKey admin, final long accountId, final boolean isBinance)
+    private boolean createKey(
+        final GatewayJsonClient api, final ApiKey admin, final long accountId, final boolean isBinance)
     {
         final List<String> query = new ArrayList<>(List.of("accountId", "" + accountId, "permissions", "READ,TRADE"));
         query.addAll(isBinance ? List.of("clientOrderIdRule", "BINANCE") : List.of());
-        final AtomicReference<GatewayApi.Reply> reply = new AtomicReference<>();
+        final AtomicReference<GatewayJsonClient.Reply> reply = new AtomicReference<>();
         // Retry: the gateway's read model may not contain the account yet.
         Await.until(Transport.TIMEOUT_MS, () ->
         {

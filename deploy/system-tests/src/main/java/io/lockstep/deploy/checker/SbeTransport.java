@@ -136,7 +136,7 @@ final class SbeTransport implements Transport, AutoCloseable
         /** Returns false if the request must be offered again. */
         boolean offer(final Pending pending)
         {
-            final long correlationId = SbeCommands.send(client, pending.request());
+            final long correlationId = SbeRequestMapper.send(client, pending.request());
             if (correlationId >= 0)
             {
                 sent.put(correlationId, pending);

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.soak;
 
-import io.lockstep.deploy.process.AbortOnInterrupt;
+import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Programs;
@@ -47,7 +47,7 @@ public final class PrometheusProcess
             final Process process = new ProcessBuilder(PROGRAM, "--config.file=" + config,
                 "--storage.tsdb.path=" + data, "--web.listen-address=127.0.0.1:" + port)
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-            return AbortOnInterrupt.during(process::destroy, () -> use(process, port, log, action));
+            return AbortShutdownHook.during(process::destroy, () -> use(process, port, log, action));
         }
         catch (final IOException ex)
         {

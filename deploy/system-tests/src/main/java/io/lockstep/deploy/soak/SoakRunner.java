@@ -8,7 +8,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.parts.ToolCommand;
+import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -82,7 +82,8 @@ public final class SoakRunner implements IntSupplier
             .run(TimeUnit.MINUTES.toSeconds(options.minutes()), !options.isSteady());
         progress.say("phases with an unanswered order: " + failed);
         final int code = Foreground.run("report", new ProcessBuilder(
-            ToolCommand.soakReport(sources, prometheus, options.minutes(), options.isSteady(), folder)).inheritIO(),
+            ToolCommandFactory.soakReport(sources, prometheus, options.minutes(), options.isSteady(), folder))
+                .inheritIO(),
             Await.TIMEOUT_MS);
         return 0 == failed && 0 == code;
     }

@@ -5,7 +5,7 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.monitoring.FaultyExchange.Wrong;
 import io.lockstep.deploy.parts.CqlSessions;
-import io.lockstep.deploy.parts.SinkControl;
+import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -205,7 +205,7 @@ final class Causes
     {
         final String text = "        if (!isSound(header.streamId(), buffer, length))";
         exchange.restart(follower(), PlantedFault.plant(
-            "cluster-node", "io/lockstep/aeronpatch/DatagramGuard.java", text,
+            "cluster-node", "io/lockstep/aeronpatch/DatagramLengthFilter.java", text,
             "        if (0 == System.nanoTime() % 100) { throw new IllegalStateException(\"planted\"); }\n" + text,
             folder("failing-node")));
     }
@@ -259,7 +259,7 @@ final class Causes
 
     private void fillTopic()
     {
-        new SinkControl(exchange.instance()).give("kafka", "rebuild", TOPIC);
+        new SinkControlClient(exchange.instance()).give("kafka", "rebuild", TOPIC);
     }
 
     private void startLate()

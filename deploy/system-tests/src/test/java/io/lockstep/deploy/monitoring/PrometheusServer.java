@@ -1,6 +1,6 @@
 package io.lockstep.deploy.monitoring;
 
-import io.lockstep.deploy.cluster.GatewayApi;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
@@ -23,7 +23,7 @@ final class PrometheusServer implements AutoCloseable
     private static final int INTERVAL_MS = 15_000 / ShortRules.FACTOR;
 
     private final Process process;
-    private final GatewayApi api;
+    private final GatewayJsonClient api;
 
     /**
      * @param folder  for its files.
@@ -43,7 +43,7 @@ final class PrometheusServer implements AutoCloseable
         {
             throw new UncheckedIOException(ex);
         }
-        api = new GatewayApi(port);
+        api = new GatewayJsonClient(port);
         if (!Await.until(TimeUnit.MINUTES.toMillis(1), () -> 200 == api.open("/-/ready").code()))
         {
             close();

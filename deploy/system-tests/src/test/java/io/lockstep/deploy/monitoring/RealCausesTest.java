@@ -4,7 +4,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CleanUpOnInterrupt;
+import io.lockstep.deploy.process.CleanUpShutdownHook;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.settings.testing.ManualTable;
 import org.agrona.CloseHelper;
@@ -70,7 +70,7 @@ class RealCausesTest
         };
         try
         {
-            CleanUpOnInterrupt.during(close, () -> runAll(opened));
+            CleanUpShutdownHook.during(close, () -> runAll(opened));
         }
         finally
         {

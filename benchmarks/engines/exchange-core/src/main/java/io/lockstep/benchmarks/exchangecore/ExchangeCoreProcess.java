@@ -2,9 +2,9 @@ package io.lockstep.benchmarks.exchangecore;
 
 import exchange.core2.core.common.CoreSymbolSpecification;
 import io.lockstep.benchmarks.replay.CommandStream;
-import io.lockstep.benchmarks.replay.TimedRun;
+import io.lockstep.benchmarks.replay.EngineRequestLoop;
 import io.lockstep.benchmarks.replay.RunTimer;
-import io.lockstep.benchmarks.replay.WorkerLoop;
+import io.lockstep.benchmarks.replay.TimedRun;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.List;
  * <pre>
  * make DIR NAME=VALUE...      write a stream and its expected results; {@link WorkloadShape} has the names
  * balances STREAM FILE        write the final balances without fees
- * inline|pipeline|journal STREAM    serve timing requests, see {@link WorkerLoop}
+ * inline|pipeline|journal STREAM    serve timing requests, see {@link EngineRequestLoop}
  * </pre>
  */
 public final class ExchangeCoreProcess
@@ -30,13 +30,13 @@ public final class ExchangeCoreProcess
         final Path path = Path.of(arguments[1]);
         switch (arguments[0])
         {
-            case "make" -> MadeStream.make(path, Arrays.asList(arguments).subList(2, arguments.length));
+            case "make" -> WorkloadWriter.make(path, Arrays.asList(arguments).subList(2, arguments.length));
             case "balances" -> writeBalances(CommandStream.read(path), Path.of(arguments[2]));
             default ->
             {
                 try (TimedRun run = run(arguments[0], CommandStream.read(path)))
                 {
-                    WorkerLoop.serve(new RunTimer(run));
+                    EngineRequestLoop.serve(new RunTimer(run));
                 }
             }
         }

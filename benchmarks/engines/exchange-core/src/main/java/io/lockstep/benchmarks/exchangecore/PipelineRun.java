@@ -197,7 +197,7 @@ final class PipelineRun implements TimedRun
         final long index = resultCount;
         if (null != digests)
         {
-            CommandEvents.feed(digests, index, command);
+            EventDigester.feed(digests, index, command);
         }
         resultCount = index + 1;
     }

@@ -24,12 +24,12 @@ final class Workload
 
     private final Random random = new Random(SEED);
     private final WorkloadShape shape;
-    private final MadeStream stream;
+    private final WorkloadWriter stream;
     private final LiveOrders[] liveOrders;
     private final long[] middles;
     private final long[] nextOrderId;
 
-    Workload(final WorkloadShape shape, final MadeStream stream)
+    Workload(final WorkloadShape shape, final WorkloadWriter stream)
     {
         this.shape = shape;
         this.stream = stream;
@@ -57,7 +57,7 @@ final class Workload
         }
         for (int i = 0; i < shape.depth(); i++)
         {
-            placeGtc(i % shape.symbols(), MadeStream.FILL);
+            placeGtc(i % shape.symbols(), WorkloadWriter.FILL);
         }
         for (int i = 0; i < shape.commands(); i++)
         {
@@ -74,7 +74,7 @@ final class Workload
                 2 + maker % (WorkloadShape.USERS - 1), 1 + maker);
             order.price = LOWEST_PRICE + maker % shape.spread();
             order.size = 1;
-            stream.execute(MadeStream.FILL, 0);
+            stream.execute(WorkloadWriter.FILL, 0);
         }
         final OrderCommand taker =
             stream.begin(OrderCommandType.PLACE_ORDER, WorkloadShape.FIRST_SYMBOL_ID, 1, 1 + shape.depth());
@@ -83,7 +83,7 @@ final class Workload
         taker.price = LOWEST_PRICE + shape.spread();
         taker.reserveBidPrice = taker.price;
         taker.size = shape.depth();
-        stream.execute(MadeStream.BENCH, 0);
+        stream.execute(WorkloadWriter.BENCH, 0);
     }
 
     private void next(final int symbol) throws IOException
@@ -100,7 +100,7 @@ final class Workload
         if (live < target - slack && draw >= mix.gtc + mix.ioc + mix.fok || live < 2)
         {
             // The book is too thin, so place an order instead of modifying one.
-            placeGtc(symbol, MadeStream.BENCH);
+            placeGtc(symbol, WorkloadWriter.BENCH);
         }
         else if ((draw -= mix.gtc) < 0)
         {
@@ -110,7 +110,7 @@ final class Workload
             }
             else
             {
-                placeGtc(symbol, MadeStream.BENCH);
+                placeGtc(symbol, WorkloadWriter.BENCH);
             }
         }
         else if ((draw -= mix.ioc) < 0)
@@ -142,7 +142,7 @@ final class Workload
     {
         final boolean isBid = random.nextBoolean();
         final OrderCommand order = beginPlace(symbol, OrderType.GTC, isBid);
-        order.price = MadeStream.FILL == phase ? restingPrice(symbol, isBid) : price(symbol, isBid);
+        order.price = WorkloadWriter.FILL == phase ? restingPrice(symbol, isBid) : price(symbol, isBid);
         order.reserveBidPrice = isBid ? order.price + 2L * shape.spread() : 0;
         // Track the order before executing it, so that its immediate fills are deducted like any others.
         liveOrders[symbol].add(new LiveOrders.LiveOrder(
@@ -157,7 +157,7 @@ final class Workload
         order.price = OrderType.IOC == orderType ? middles[symbol] + (isBid ? shape.spread() : -shape.spread()) :
             order.size * (middles[symbol] + (isBid ? shape.spread() : -shape.spread()) / 2);
         order.reserveBidPrice = isBid ? order.price : 0;
-        execute(order, MadeStream.BENCH, symbol);
+        execute(order, WorkloadWriter.BENCH, symbol);
     }
 
     private void change(final int symbol, final OrderCommandType type) throws IOException
@@ -174,7 +174,7 @@ final class Workload
             final long price = price(symbol, order.isBid);
             command.price = order.isBid ? Math.min(price, order.reservePrice) : price;
         }
-        execute(command, MadeStream.BENCH, symbol);
+        execute(command, WorkloadWriter.BENCH, symbol);
     }
 
     private long price(final int symbol, final boolean isBid)

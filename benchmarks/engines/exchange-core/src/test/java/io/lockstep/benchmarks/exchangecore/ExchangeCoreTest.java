@@ -1,9 +1,9 @@
 package io.lockstep.benchmarks.exchangecore;
 
 import io.lockstep.benchmarks.replay.CommandStream;
+import io.lockstep.benchmarks.replay.RunTimer;
 import io.lockstep.benchmarks.replay.StreamDigests;
 import io.lockstep.benchmarks.replay.StreamFiles;
-import io.lockstep.benchmarks.replay.RunTimer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,7 @@ class ExchangeCoreTest
 
     private Path make(final String name, final String... arguments) throws IOException
     {
-        MadeStream.make(folder.resolve(name), List.of(arguments));
+        WorkloadWriter.make(folder.resolve(name), List.of(arguments));
         return folder.resolve(name).resolve("commands.bin");
     }
 
@@ -63,7 +63,7 @@ class ExchangeCoreTest
         for (int index = 0; index < commands.count(); index++)
         {
             run.execute(index);
-            CommandEvents.feed(digests, index, run.command());
+            EventDigester.feed(digests, index, run.command());
         }
         run.exchange().state().feed(digests);
         return digests;

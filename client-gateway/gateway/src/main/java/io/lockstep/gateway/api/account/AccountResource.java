@@ -6,9 +6,9 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
-import io.lockstep.gateway.api.order.CommissionJson;
-import io.lockstep.gateway.api.order.OrderJson;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.api.order.CommissionJsonWriter;
+import io.lockstep.gateway.api.order.OrderJsonWriter;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
@@ -36,7 +36,7 @@ public final class AccountResource
     private final SymbolResolver symbols;
     private final HistoryPager history;
 
-    public AccountResource(final ClusterPort port, final HistoryPager history)
+    public AccountResource(final AsyncClusterClient port, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -66,7 +66,7 @@ public final class AccountResource
                 .field("takerCommission", bps(rates.takerPpm()))
                 .field("buyerCommission", 0)
                 .field("sellerCommission", 0);
-            CommissionJson.rates(json, "commissionRates", rates, true);
+            CommissionJsonWriter.rates(json, "commissionRates", rates, true);
             json.field("canTrade", isActive)
                 .field("canWithdraw", AccountStatus.SUSPENDED != account.status())
                 .field("canDeposit", true)
@@ -125,7 +125,7 @@ public final class AccountResource
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
         call.params().requireAllRead();
-        return cluster.read(call, (model) -> CommissionJson.ofMarket(instrument, model.fees(
+        return cluster.read(call, (model) -> CommissionJsonWriter.ofMarket(instrument, model.fees(
             call.accountIn(model), model.referenceData().instrument(instrument.instrumentId()))))
             .thenAccept(call::reply);
     }
@@ -147,7 +147,7 @@ public final class AccountResource
             history.trades(call, model, call.accountIn(model), query, (trades) ->
             {
                 final JsonWriter json = new JsonWriter().beginArray();
-                trades.forEach((fill) -> OrderJson.trade(call, json, fill, instrument, data));
+                trades.forEach((fill) -> OrderJsonWriter.trade(call, json, fill, instrument, data));
                 call.reply(json.endArray());
             }, "fromId", "startTime");
         });

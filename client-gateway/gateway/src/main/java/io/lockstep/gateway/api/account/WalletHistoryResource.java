@@ -6,7 +6,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
@@ -52,7 +52,8 @@ public final class WalletHistoryResource
         void write(JsonWriter json, MoneyMovement movement, Asset asset);
     }
 
-    public WalletHistoryResource(final ClusterPort port, final HistoryPager history, final LongSupplier epochMicros)
+    public WalletHistoryResource(
+        final AsyncClusterClient port, final HistoryPager history, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

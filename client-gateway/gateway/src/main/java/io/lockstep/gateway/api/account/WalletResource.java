@@ -4,7 +4,7 @@ import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
@@ -34,7 +34,7 @@ public final class WalletResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
 
-    public WalletResource(final ClusterPort port)
+    public WalletResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

@@ -8,12 +8,12 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.OrderRates;
+import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
@@ -32,7 +32,7 @@ public final class AdminChangeResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
 
-    public AdminChangeResource(final ClusterPort port)
+    public AdminChangeResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -157,12 +157,12 @@ public final class AdminChangeResource
     private static int orderLimit(final Params params, final long accountId, final String name)
     {
         return (int)(ExchangeCommands.ALL_ACCOUNTS == accountId ? params.mandatoryLong(name, 0, Integer.MAX_VALUE) :
-            params.optionalLong(name, 0, Integer.MAX_VALUE, OrderRates.AS_ALL));
+            params.optionalLong(name, 0, Integer.MAX_VALUE, OrderRateTracker.AS_ALL));
     }
 
     private static void orderLimit(final JsonWriter json, final String name, final int limit)
     {
-        if (OrderRates.AS_ALL == limit)
+        if (OrderRateTracker.AS_ALL == limit)
         {
             json.field(name, (String)null);
         }

@@ -6,13 +6,13 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
@@ -45,7 +45,7 @@ public final class AdminCreateResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
 
-    public AdminCreateResource(final ClusterPort port)
+    public AdminCreateResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -182,7 +182,8 @@ public final class AdminCreateResource
                 if (outcome.isRedundant())
                 {
                     throw !wasTaken ? creatorUnknown(id) :
-                        RejectTable.errorOf(RejectCode.ALREADY_EXISTS, RejectTable.Request.COMMAND, id + " is taken");
+                        RejectCodeMapper.errorOf(
+                            RejectCode.ALREADY_EXISTS, RejectCodeMapper.Request.COMMAND, id + " is taken");
                 }
                 return outcome;
             }));

@@ -4,8 +4,8 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.OrderState;
@@ -18,7 +18,7 @@ public final class AdminResource
 {
     private final ClusterFacade cluster;
 
-    public AdminResource(final ClusterPort port)
+    public AdminResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
     }

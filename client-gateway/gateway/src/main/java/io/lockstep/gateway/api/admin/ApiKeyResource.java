@@ -4,8 +4,8 @@ import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
@@ -56,7 +56,7 @@ public final class ApiKeyResource
     {
     }
 
-    public ApiKeyResource(final ClusterPort port, final ApiKeyFile keys, final Executor fileExecutor)
+    public ApiKeyResource(final AsyncClusterClient port, final ApiKeyFile keys, final Executor fileExecutor)
     {
         this.cluster = new ClusterFacade(port);
         this.keys = keys;

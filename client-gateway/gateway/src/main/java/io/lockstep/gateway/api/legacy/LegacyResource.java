@@ -4,22 +4,22 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.order.CancelRestriction;
 import io.lockstep.gateway.api.order.ClientOrderIdGenerator;
-import io.lockstep.gateway.api.order.OrderJson;
+import io.lockstep.gateway.api.order.OrderJsonWriter;
 import io.lockstep.gateway.api.order.OrderParams;
 import io.lockstep.gateway.api.order.OrderPreconditions;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryQuery;
@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 
 /**
  * The legacy API's routes for orders, balances and history. Requests must be signed. The account is the API key's:
- * {@code user_id} is optional, and {@link RequestGate} rejects any other account.
+ * {@code user_id} is optional, and {@link ApiRequestFilter} rejects any other account.
  */
 public final class LegacyResource
 {
@@ -54,7 +54,8 @@ public final class LegacyResource
     private final HistoryPager pages;
     private final OrderPreconditions preconditions;
 
-    public LegacyResource(final ClusterPort port, final ClientOrderIdGenerator clientOrderIds, final HistoryPager pages)
+    public LegacyResource(
+        final AsyncClusterClient port, final ClientOrderIdGenerator clientOrderIds, final HistoryPager pages)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -114,7 +115,7 @@ public final class LegacyResource
             throw ApiErrors.mandatory("order_id");
         }
         params.requireAllRead();
-        final OrderName name = new OrderName(orderId, cid);
+        final OrderIdentifier name = new OrderIdentifier(orderId, cid);
         return cluster.read(call, (model) -> cancelTarget(call, model, name))
             .thenCompose((target) -> null == target.violation() ?
                 cluster.execute(call, target.command()) :
@@ -130,7 +131,7 @@ public final class LegacyResource
     }
 
     /** A legacy cancel names no symbol, so the order is looked up in the model. */
-    private static CancelTarget cancelTarget(final HttpCall call, final ReadModel model, final OrderName name)
+    private static CancelTarget cancelTarget(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {
         final OrderState order = name.find(call.accountIn(model));
         if (null != order)
@@ -142,8 +143,8 @@ public final class LegacyResource
         // Any instrument id will do: this command is sent only to fetch the result of an earlier copy of the request.
         return new CancelTarget(
             new CancelOrder(call.accountId(), 1, name.orderId(), name.clientOrderId()),
-            RejectTable.errorOf(
-                RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
+            RejectCodeMapper.errorOf(
+                RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.CANCEL,
                 (OrderState.NONE == name.orderId() ? "cid: " + name.clientOrderId() : "order_id: " + name.orderId()) +
                 " is no order of this account, or one that ended long ago"));
     }
@@ -175,7 +176,7 @@ public final class LegacyResource
             {
                 final JsonWriter json = new JsonWriter().beginArray();
                 trades.forEach((fill) ->
-                    OrderJson.legacyTrade(call, json, fill, data.instrument(fill.instrumentId()), data));
+                    OrderJsonWriter.legacyTrade(call, json, fill, data.instrument(fill.instrumentId()), data));
                 call.reply(json.endArray());
             });
         });
@@ -225,18 +226,18 @@ public final class LegacyResource
     {
         final JsonWriter json = new JsonWriter().beginArray();
         orders.forEach((order) ->
-            OrderJson.legacyOrder(call, json, order, data.instrument(order.instrumentId())));
+            OrderJsonWriter.legacyOrder(call, json, order, data.instrument(order.instrumentId())));
         call.reply(json.endArray());
     }
 
     private static JsonWriter orderStatus(final Outcome outcome)
     {
-        return OrderJson.duplicate(new JsonWriter().beginObject(), outcome)
+        return OrderJsonWriter.duplicate(new JsonWriter().beginObject(), outcome)
             .field("status", 0)
             .field("msg", "ok")
             .name("data").beginObject()
             .field("order_id", outcome.order().orderId())
-            .field("order_status", OrderJson.legacyStatus(outcome.order()))
+            .field("order_status", OrderJsonWriter.legacyStatus(outcome.order()))
             .field("cid", outcome.order().clientOrderId())
             .endObject()
             .endObject();

@@ -7,9 +7,9 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
@@ -30,7 +30,7 @@ public final class TransferResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
 
-    public TransferResource(final ClusterPort port)
+    public TransferResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

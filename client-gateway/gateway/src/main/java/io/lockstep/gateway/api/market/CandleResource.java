@@ -6,7 +6,7 @@ import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
@@ -30,7 +30,7 @@ public final class CandleResource
     private final SymbolResolver symbols;
     private final LongSupplier epochMicros;
 
-    public CandleResource(final ClusterPort port, final LongSupplier epochMicros)
+    public CandleResource(final AsyncClusterClient port, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

@@ -7,7 +7,7 @@ import io.lockstep.gateway.api.RequestRateLimiter;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.order.OrderParams;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.Permission;
@@ -37,7 +37,7 @@ public final class MarketResource
     private final RequestRateLimiter meter;
     private final LongSupplier epochMicros;
 
-    public MarketResource(final ClusterPort port, final RequestRateLimiter meter, final LongSupplier epochMicros)
+    public MarketResource(final AsyncClusterClient port, final RequestRateLimiter meter, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

@@ -5,7 +5,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
@@ -44,7 +44,7 @@ public final class TickerResource
         void write(JsonWriter json, Instrument instrument, BookView book);
     }
 
-    public TickerResource(final ClusterPort port, final LongSupplier epochMicros)
+    public TickerResource(final AsyncClusterClient port, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

@@ -6,7 +6,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;
@@ -26,7 +26,7 @@ public final class TradesResource
     private final SymbolResolver symbols;
     private final HistoryPager history;
 
-    public TradesResource(final ClusterPort port, final HistoryPager history)
+    public TradesResource(final AsyncClusterClient port, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

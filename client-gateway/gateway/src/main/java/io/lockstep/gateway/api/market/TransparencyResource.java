@@ -6,7 +6,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
@@ -47,7 +47,7 @@ public final class TransparencyResource
      * @param epochMicros the server time, in microseconds since the epoch.
      */
     public TransparencyResource(
-        final ClusterPort port, final HistoryPager history, final String venue, final LongSupplier epochMicros)
+        final AsyncClusterClient port, final HistoryPager history, final String venue, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);

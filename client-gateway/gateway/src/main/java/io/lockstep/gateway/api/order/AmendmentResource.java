@@ -4,10 +4,10 @@ import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryPage;
@@ -32,7 +32,7 @@ public final class AmendmentResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
 
-    public AmendmentResource(final ClusterPort port)
+    public AmendmentResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -89,8 +89,8 @@ public final class AmendmentResource
 
     private static ApiException unknownOrder(final Instrument instrument, final long orderId)
     {
-        return RejectTable.errorOf(
-            RejectCode.UNKNOWN_ORDER, RejectTable.Request.QUERY,
+        return RejectCodeMapper.errorOf(
+            RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
             "orderId: " + orderId + " is no order of this account in " + instrument.compactSymbol());
     }
 

@@ -42,7 +42,7 @@ public enum CancelRestriction
     /** Rejects an open order with another status. A closed order passes, and the exchange rejects its cancel. */
     void requireMet(final OrderState order)
     {
-        if (NONE != this && isOpen(order.status()) && !status.equals(OrderJson.status(order)))
+        if (NONE != this && isOpen(order.status()) && !status.equals(OrderJsonWriter.status(order)))
         {
             throw violated(order);
         }
@@ -52,7 +52,7 @@ public enum CancelRestriction
     {
         return ApiErrors.badRequest(
             -2011, "Order was not canceled due to cancel restrictions.",
-            PARAMETER + ": " + this + ", but order " + order.orderId() + " is " + OrderJson.status(order));
+            PARAMETER + ": " + this + ", but order " + order.orderId() + " is " + OrderJsonWriter.status(order));
     }
 
     private static boolean isOpen(final OrderStatus status)

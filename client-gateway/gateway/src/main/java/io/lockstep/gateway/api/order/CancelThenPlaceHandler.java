@@ -57,7 +57,7 @@ final class CancelThenPlaceHandler
         final HttpCall call,
         final OrderResource.Cancellation old,
         final NewOrder order,
-        final OrderJson.Detail detail)
+        final OrderJsonWriter.Detail detail)
     {
         return attempt(call, (part) -> orders.cancel(part, old)).thenCompose((cancelled) ->
         {

@@ -34,9 +34,10 @@ final class FillLookup
         this.cluster = cluster;
     }
 
-    CompletableFuture<Placement> withFills(final HttpCall call, final OrderJson.Detail detail, final Outcome outcome)
+    CompletableFuture<Placement> withFills(
+        final HttpCall call, final OrderJsonWriter.Detail detail, final Outcome outcome)
     {
-        if (OrderJson.Detail.FULL != detail ||
+        if (OrderJsonWriter.Detail.FULL != detail ||
             outcome.fills().stream().mapToLong(FillReport::quantity).sum() >= outcome.order().cumQuantity())
         {
             return completedFuture(new Placement(outcome, outcome.fills()));

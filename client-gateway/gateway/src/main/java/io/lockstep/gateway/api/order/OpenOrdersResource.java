@@ -4,7 +4,7 @@ import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.security.Permission;
@@ -25,7 +25,7 @@ public final class OpenOrdersResource
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
 
-    public OpenOrdersResource(final ClusterPort port)
+    public OpenOrdersResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -62,7 +62,7 @@ public final class OpenOrdersResource
             }
             call.reserve(rows);
             call.replyList(open.subList(0, rows).stream().map(OrderView::snapshotOf).toList(), (json, order) ->
-                OrderJson.queried(call, json, order, data.instrument(order.instrumentId())));
+                OrderJsonWriter.queried(call, json, order, data.instrument(order.instrumentId())));
         });
     }
 }

@@ -6,7 +6,7 @@ import io.lockstep.gateway.api.RequestRateLimiter;
 import io.lockstep.gateway.api.RequestWeights;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.cluster.ClusterPort;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.FlatJsonParser;
 import io.lockstep.gateway.security.Permission;
@@ -30,7 +30,7 @@ public final class OrderBatchResource
     private final OrderResource orders;
     private final RequestRateLimiter meter;
 
-    public OrderBatchResource(final ClusterPort port, final OrderResource orders, final RequestRateLimiter meter)
+    public OrderBatchResource(final AsyncClusterClient port, final OrderResource orders, final RequestRateLimiter meter)
     {
         this.symbols = new SymbolResolver(port);
         this.orders = orders;

@@ -3,22 +3,22 @@ package io.lockstep.gateway.api.order;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.AmendOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.CancelCollector;
@@ -68,7 +68,7 @@ public final class OrderChangeResource
     private final OrderPreconditions preconditions;
     private final FillLookup fillLookup;
 
-    public OrderChangeResource(final ClusterPort port, final OrderParams orderParams, final OrderResource orders)
+    public OrderChangeResource(final AsyncClusterClient port, final OrderParams orderParams, final OrderResource orders)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -87,14 +87,14 @@ public final class OrderChangeResource
     }
 
     /** A parsed cancel-replace request. */
-    private record Replacement(OrderResource.Cancellation cancel, NewOrder order, OrderJson.Detail detail)
+    private record Replacement(OrderResource.Cancellation cancel, NewOrder order, OrderJsonWriter.Detail detail)
     {
         Instrument instrument()
         {
             return cancel.instrument();
         }
 
-        OrderName old()
+        OrderIdentifier old()
         {
             return cancel.name();
         }
@@ -123,7 +123,7 @@ public final class OrderChangeResource
             params.requireAllRead();
             return checkAndReplace(call, wanted);
         }
-        final OrderJson.Detail detail = OrderParams.detail(params, order.terms().orderType());
+        final OrderJsonWriter.Detail detail = OrderParams.detail(params, order.terms().orderType());
         params.requireAllRead();
         return cancelThenPlace.handle(call, cancel, order, detail);
     }
@@ -203,7 +203,7 @@ public final class OrderChangeResource
             default -> false;
         };
         final ClusterCommand cause = isOldOrder ? wanted.command() : wanted.order();
-        return cluster.explain(call, cause, outcome, RejectTable.Request.COMMAND)
+        return cluster.explain(call, cause, outcome, RejectCodeMapper.Request.COMMAND)
             .thenAccept((error) -> failed(call, error, isOldOrder));
     }
 
@@ -256,7 +256,7 @@ public final class OrderChangeResource
         return fillLookup.withFills(call, wanted.detail(), outcome).thenCompose((placed) -> cluster
             .readOrElse(call, (model) -> OrderView.snapshotOf(call.accountIn(model).replacedBy(orderId)), () -> null)
             .thenAccept((old) -> call.render(
-                OrderJson.rows(wanted.detail(), placed.fills()),
+                OrderJsonWriter.rows(wanted.detail(), placed.fills()),
                 () -> call.reply(replaced(call, wanted, outcome, old, placed.fills())))));
     }
 
@@ -267,7 +267,7 @@ public final class OrderChangeResource
         final OrderState old,
         final List<FillReport> fills)
     {
-        final JsonWriter json = OrderJson.duplicate(new JsonWriter().beginObject(), outcome)
+        final JsonWriter json = OrderJsonWriter.duplicate(new JsonWriter().beginObject(), outcome)
             .field("cancelResult", "SUCCESS")
             .field("newOrderResult", "SUCCESS")
             .name("cancelResponse");
@@ -287,10 +287,11 @@ public final class OrderChangeResource
         }
         else
         {
-            OrderJson.cancelled(call, json, old, outcome, wanted.instrument(), wanted.cancel().cancelId());
+            OrderJsonWriter.cancelled(call, json, old, outcome, wanted.instrument(), wanted.cancel().cancelId());
         }
         json.name("newOrderResponse");
-        OrderJson.placed(call, json, outcome, fills, wanted.instrument(), wanted.detail(), symbols.referenceData());
+        OrderJsonWriter.placed(
+            call, json, outcome, fills, wanted.instrument(), wanted.detail(), symbols.referenceData());
         return json.endObject();
     }
 
@@ -298,7 +299,7 @@ public final class OrderChangeResource
     {
         final Params params = call.params();
         final Instrument instrument = symbols.mandatoryInstrument(call);
-        final OrderName name = OrderParams.orderName(params, "orderId", "origClientOrderId");
+        final OrderIdentifier name = OrderParams.orderName(params, "orderId", "origClientOrderId");
         final long quantity = OrderParams.quantity(params, "newQty", instrument);
         final String newClientOrderId = params.optionalRequestId("newClientOrderId");
         params.requireAllRead();
@@ -319,7 +320,7 @@ public final class OrderChangeResource
     private CompletableFuture<Void> amend(
         final HttpCall call,
         final Instrument instrument,
-        final OrderName name,
+        final OrderIdentifier name,
         final long quantity,
         final String newClientOrderId,
         final String oldClientOrderId)
@@ -334,7 +335,7 @@ public final class OrderChangeResource
                     call,
                     (model) -> amendedBefore(call, model, outcome, instrument, quantity, oldClientOrderId),
                     ClusterFacade::outcomeUnknown) :
-                completedFuture(OrderJson.amended(call, outcome, instrument, oldClientOrderId)))
+                completedFuture(OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId)))
             .thenAccept(call::reply);
     }
 
@@ -353,10 +354,10 @@ public final class OrderChangeResource
             {
                 final Outcome original =
                     Outcome.ofOrder(retry.order(), List.of(), first.eventSeq(), first.timeNs(), true);
-                return OrderJson.amended(call, original, instrument, first.oldClientOrderId());
+                return OrderJsonWriter.amended(call, original, instrument, first.oldClientOrderId());
             }
         }
-        return OrderJson.amended(call, retry, instrument, oldClientOrderId);
+        return OrderJsonWriter.amended(call, retry, instrument, oldClientOrderId);
     }
 
     private CompletableFuture<Void> cancelAllAfter(final HttpCall call)
@@ -370,7 +371,7 @@ public final class OrderChangeResource
             client.cancelAllAfter(accountId, instrumentId, TimeUnit.MILLISECONDS.toNanos(countdownMs)));
         return cluster.execute(call, command).thenAccept((outcome) ->
         {
-            final JsonWriter json = OrderJson.duplicate(new JsonWriter().beginObject(), outcome);
+            final JsonWriter json = OrderJsonWriter.duplicate(new JsonWriter().beginObject(), outcome);
             if (null != instrument)
             {
                 json.field("symbol", instrument.compactSymbol());
@@ -445,11 +446,11 @@ public final class OrderChangeResource
             final OrderListView list = lists.apply(order.orderListId());
             if (null == list)
             {
-                OrderJson.cancelled(call, json, order, outcome, instrument, null);
+                OrderJsonWriter.cancelled(call, json, order, outcome, instrument, null);
             }
             else if (byList.get(list.orderListId()).get(0) == order)
             {
-                OrderListJson.cancelled(
+                OrderListJsonWriter.cancelled(
                     call, json, list, byList.get(list.orderListId()), outcome, instrument, null);
             }
         }

@@ -3,17 +3,17 @@ package io.lockstep.gateway.api.order;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrderList;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryQuery;
@@ -43,7 +43,8 @@ public final class OrderListResource
     private final OrderListParams listParams;
     private final HistoryPager history;
 
-    public OrderListResource(final ClusterPort port, final OrderListParams listParams, final HistoryPager history)
+    public OrderListResource(
+        final AsyncClusterClient port, final OrderListParams listParams, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -68,7 +69,7 @@ public final class OrderListResource
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
         final NewOrderList command = reader.apply(call, instrument);
-        final OrderJson.Detail given = OrderParams.detail(call.params(), null);
+        final OrderJsonWriter.Detail given = OrderParams.detail(call.params(), null);
         call.params().requireAllRead();
         return cluster.execute(call, command)
             .thenCompose((outcome) -> cluster.readOrElse(
@@ -95,17 +96,17 @@ public final class OrderListResource
         final AccountView account,
         final Outcome outcome,
         final Instrument instrument,
-        final OrderJson.Detail detail)
+        final OrderJsonWriter.Detail detail)
     {
         final JsonWriter json = new JsonWriter();
-        OrderListJson.begin(call, json, list, instrument, outcome.clusterTimeNs());
-        OrderJson.duplicate(json, outcome).beginArray("orderReports");
+        OrderListJsonWriter.begin(call, json, list, instrument, outcome.clusterTimeNs());
+        OrderJsonWriter.duplicate(json, outcome).beginArray("orderReports");
         for (final OrderState order : list.orders())
         {
             final Outcome ofOrder = Outcome.ofOrder(
                 order, List.of(), outcome.eventSeq(), outcome.clusterTimeNs(), outcome.isDuplicate());
-            OrderJson.placed(
-                call, json, ofOrder, OrderJson.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
+            OrderJsonWriter.placed(
+                call, json, ofOrder, OrderJsonWriter.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
                 instrument, detail, symbols.referenceData());
         }
         return json.endArray().endObject();
@@ -125,13 +126,13 @@ public final class OrderListResource
             throw ApiErrors.outcomeUnknown();
         }
         long orderId = outcome.order().orderId();
-        OrderListJson.begin(
+        OrderListJsonWriter.begin(
             call, json, orderId, command.terms().contingencyType(), false, "EXECUTING",
             command.terms().clientListId().toString(), instrument, outcome.clusterTimeNs());
         json.beginArray("orders");
         for (final NewOrder order : command.orders())
         {
-            OrderListJson.order(json, orderId++, order.requestId(), instrument);
+            OrderListJsonWriter.order(json, orderId++, order.requestId(), instrument);
         }
         return json.endArray().endObject();
     }
@@ -139,7 +140,7 @@ public final class OrderListResource
     private CompletableFuture<Void> cancel(final HttpCall call)
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
-        final OrderName name = OrderParams.orderName(call.params(), "orderListId", "listClientOrderId");
+        final OrderIdentifier name = OrderParams.orderName(call.params(), "orderListId", "listClientOrderId");
         final String cancelId = call.params().optionalRequestId("newClientOrderId");
         call.params().requireAllRead();
         if (!name.hasBoth())
@@ -150,13 +151,13 @@ public final class OrderListResource
             .thenCompose((ignored) -> cancel(call, instrument, name.orderId(), null, cancelId));
     }
 
-    private static void requireSameList(final HttpCall call, final ReadModel model, final OrderName name)
+    private static void requireSameList(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {
         final OrderListView list = model.orderLists().find(call.accountId(), name.orderId());
         if (null != list && !list.clientListId().equals(name.clientOrderId()))
         {
-            throw RejectTable.errorOf(
-                RejectCode.UNKNOWN_ORDER, RejectTable.Request.CANCEL,
+            throw RejectCodeMapper.errorOf(
+                RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.CANCEL,
                 "the ids name two lists: the client's id of list " + name.orderId() + " is " +
                 list.clientListId() + ", not " + name.clientOrderId());
         }
@@ -176,8 +177,8 @@ public final class OrderListResource
             {
                 if (outcome.isRedundant())
                 {
-                    throw RejectTable.errorOf(
-                        RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
+                    throw RejectCodeMapper.errorOf(
+                        RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
                         "list " + (null == clientListId ? orderListId : clientListId) + " was cancelled before");
                 }
                 return cluster.readOrElse(
@@ -203,13 +204,13 @@ public final class OrderListResource
             throw ApiErrors.outcomeUnknown();
         }
         final JsonWriter json = new JsonWriter();
-        OrderListJson.cancelled(call, json, list, list.orders(), outcome, instrument, cancelId);
+        OrderListJsonWriter.cancelled(call, json, list, list.orders(), outcome, instrument, cancelId);
         return json;
     }
 
     private CompletableFuture<Void> query(final HttpCall call)
     {
-        final OrderName name = OrderParams.orderName(call.params(), "orderListId", "origClientOrderId");
+        final OrderIdentifier name = OrderParams.orderName(call.params(), "orderListId", "origClientOrderId");
         call.params().requireAllRead();
         return cluster.withModel(call, (model) ->
         {
@@ -241,7 +242,7 @@ public final class OrderListResource
     private static void write(
         final HttpCall call, final JsonWriter json, final OrderListView list, final ReferenceData data)
     {
-        OrderListJson.begin(call, json, list, data.instrument(list.instrumentId()), list.updateTimeNs());
+        OrderListJsonWriter.begin(call, json, list, data.instrument(list.instrumentId()), list.updateTimeNs());
         json.endObject();
     }
 

@@ -2,7 +2,7 @@ package io.lockstep.gateway.api.order;
 
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.error.ApiErrors;
@@ -54,9 +54,9 @@ public final class OrderParams
         this.clientOrderIds = clientOrderIds;
     }
 
-    static OrderName orderName(final Params params, final String idName, final String clientIdName)
+    static OrderIdentifier orderName(final Params params, final String idName, final String clientIdName)
     {
-        final OrderName name = new OrderName(
+        final OrderIdentifier name = new OrderIdentifier(
             params.optionalLong(idName, 1, MAX_ID, OrderState.NONE), params.optionalRequestId(clientIdName));
         if (OrderState.NONE == name.orderId() && null == name.clientOrderId())
         {
@@ -310,15 +310,15 @@ public final class OrderParams
     /**
      * Parses {@code newOrderRespType}, whose default depends on the order type. {@code type} is null for an order list.
      */
-    static OrderJson.Detail detail(final Params params, final OrderType type)
+    static OrderJsonWriter.Detail detail(final Params params, final OrderType type)
     {
         final String given = params.optional("newOrderRespType");
         if (null == given)
         {
-            return null == type ? OrderJson.Detail.RESULT : OrderType.LIMIT == type || OrderType.MARKET == type ?
-                OrderJson.Detail.FULL : OrderJson.Detail.ACK;
+            return null == type ? OrderJsonWriter.Detail.RESULT : OrderType.LIMIT == type || OrderType.MARKET == type ?
+                OrderJsonWriter.Detail.FULL : OrderJsonWriter.Detail.ACK;
         }
-        for (final OrderJson.Detail detail : OrderJson.Detail.values())
+        for (final OrderJsonWriter.Detail detail : OrderJsonWriter.Detail.values())
         {
             if (detail.name().equals(given))
             {

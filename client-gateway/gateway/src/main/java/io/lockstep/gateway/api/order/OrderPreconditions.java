@@ -2,13 +2,13 @@ package io.lockstep.gateway.api.order;
 
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.RejectRequest;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -66,7 +66,7 @@ public final class OrderPreconditions
         final HttpCall call,
         final ClusterCommand command,
         final int instrumentId,
-        final OrderName name,
+        final OrderIdentifier name,
         final CancelRestriction restriction)
     {
         return check(call, command, instrumentId, name, restriction).thenAccept((violation) ->
@@ -88,7 +88,7 @@ public final class OrderPreconditions
         final HttpCall call,
         final ClusterCommand command,
         final int instrumentId,
-        final OrderName name,
+        final OrderIdentifier name,
         final CancelRestriction restriction)
     {
         if (!name.hasBoth() && CancelRestriction.NONE == restriction)
@@ -102,7 +102,7 @@ public final class OrderPreconditions
             if (ClusterFacade.isRejected(outcome))
             {
                 return recordReject(call, command).thenCompose((isRejected) -> isRejected ?
-                    cluster.explain(call, query, outcome, RejectTable.Request.CANCEL).thenApply(Optional::of) :
+                    cluster.explain(call, query, outcome, RejectCodeMapper.Request.CANCEL).thenApply(Optional::of) :
                     completedFuture(Optional.empty()));
             }
             final Optional<ApiException> violation = violation(outcome.order(), name, restriction);
@@ -112,11 +112,11 @@ public final class OrderPreconditions
     }
 
     public static Optional<ApiException> violation(
-        final OrderState order, final OrderName name, final CancelRestriction restriction)
+        final OrderState order, final OrderIdentifier name, final CancelRestriction restriction)
     {
         try
         {
-            name.requireNames(order, RejectTable.Request.CANCEL);
+            name.requireNames(order, RejectCodeMapper.Request.CANCEL);
             restriction.requireMet(order);
             return Optional.empty();
         }

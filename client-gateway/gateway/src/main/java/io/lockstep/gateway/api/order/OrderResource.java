@@ -4,18 +4,18 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.api.OrderFilters;
-import io.lockstep.gateway.api.OrderName;
+import io.lockstep.gateway.api.OrderFilterChecker;
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
-import io.lockstep.gateway.cluster.ClusterPort;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.error.RejectTable;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.OrderListView;
@@ -46,7 +46,7 @@ public final class OrderResource
     private final OrderPreconditions preconditions;
     private final FillLookup fillLookup;
 
-    public OrderResource(final ClusterPort port, final OrderParams orderParams, final HistoryPager history)
+    public OrderResource(final AsyncClusterClient port, final OrderParams orderParams, final HistoryPager history)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
@@ -62,7 +62,7 @@ public final class OrderResource
      * @param cancelId the client's id for the cancel itself; may be null.
      */
     record Cancellation(
-        Instrument instrument, OrderName name, String cancelId, CancelRestriction restriction)
+        Instrument instrument, OrderIdentifier name, String cancelId, CancelRestriction restriction)
     {
     }
 
@@ -79,20 +79,20 @@ public final class OrderResource
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
         final NewOrder order = orderParams.newOrder(call, instrument);
-        final OrderJson.Detail detail = OrderParams.detail(call.params(), order.terms().orderType());
+        final OrderJsonWriter.Detail detail = OrderParams.detail(call.params(), order.terms().orderType());
         call.params().requireAllRead();
         return place(call, instrument, order, detail);
     }
 
     CompletableFuture<Void> place(
-        final HttpCall call, final Instrument instrument, final NewOrder order, final OrderJson.Detail detail)
+        final HttpCall call, final Instrument instrument, final NewOrder order, final OrderJsonWriter.Detail detail)
     {
         return cluster.submit(call, order)
             .thenCompose((outcome) -> isIdTaken(outcome) && !order.mayReuseId() ?
                 placeAgain(call, order, outcome) : cluster.requireApplied(call, order, outcome))
             .thenCompose((outcome) -> fillLookup.withFills(call, detail, outcome))
-            .thenAccept((placed) -> call.render(OrderJson.rows(detail, placed.fills()), () ->
-                call.reply(OrderJson.placed(
+            .thenAccept((placed) -> call.render(OrderJsonWriter.rows(detail, placed.fills()), () ->
+                call.reply(OrderJsonWriter.placed(
                     call, placed.outcome(), placed.fills(), instrument, detail, symbols.referenceData()))));
     }
 
@@ -157,12 +157,12 @@ public final class OrderResource
         call.params().requireAllRead();
         return cluster.read(call, (model) ->
         {
-            final List<OrderFilters.Failure> failures = OrderFilters.failures(order, instrument, model);
+            final List<OrderFilterChecker.Failure> failures = OrderFilterChecker.failures(order, instrument, model);
             if (!failures.isEmpty())
             {
                 throw failures.get(0).error();
             }
-            return hasRates ? CommissionJson.ofOrder(model.fees(
+            return hasRates ? CommissionJsonWriter.ofOrder(model.fees(
                 call.accountIn(model), model.referenceData().instrument(instrument.instrumentId()))) :
                 new JsonWriter().beginObject().endObject();
         }).thenAccept(call::reply);
@@ -181,7 +181,7 @@ public final class OrderResource
 
     CompletableFuture<Void> cancel(final HttpCall call, final Cancellation wanted)
     {
-        final OrderName name = wanted.name();
+        final OrderIdentifier name = wanted.name();
         final Instrument instrument = wanted.instrument();
         final CancelOrder command =
             new CancelOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
@@ -197,8 +197,8 @@ public final class OrderResource
     {
         if (outcome.isRedundant())
         {
-            throw RejectTable.errorOf(
-                RejectCode.ORDER_ALREADY_CLOSED, RejectTable.Request.CANCEL,
+            throw RejectCodeMapper.errorOf(
+                RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
                 "order " + outcome.order().orderId() + " was cancelled before");
         }
         return outcome;
@@ -211,7 +211,7 @@ public final class OrderResource
         final JsonWriter json = new JsonWriter();
         if (OrderState.NO_LIST == order.orderListId())
         {
-            OrderJson.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
+            OrderJsonWriter.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
             return completedFuture(json);
         }
         return cluster.readOrElse(
@@ -223,7 +223,7 @@ public final class OrderResource
                 {
                     throw ApiErrors.outcomeUnknown();
                 }
-                OrderListJson.cancelled(
+                OrderListJsonWriter.cancelled(
                     call, json, list, list.orders(), outcome, wanted.instrument(), wanted.cancelId());
                 return json;
             },
@@ -250,7 +250,7 @@ public final class OrderResource
     private CompletableFuture<Void> query(final HttpCall call)
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
-        final OrderName name = OrderParams.orderName(call.params(), "orderId", "origClientOrderId");
+        final OrderIdentifier name = OrderParams.orderName(call.params(), "orderId", "origClientOrderId");
         call.params().requireAllRead();
         return cluster.read(call, (model) -> lookUp(call, model, name, instrument))
             .thenCompose((lookup) -> null == lookup.json() ?
@@ -269,7 +269,7 @@ public final class OrderResource
     }
 
     private static Lookup lookUp(
-        final HttpCall call, final ReadModel model, final OrderName name, final Instrument instrument)
+        final HttpCall call, final ReadModel model, final OrderIdentifier name, final Instrument instrument)
     {
         final OrderState order = name.find(call.accountIn(model));
         final boolean isFound = null != order && order.instrumentId() == instrument.instrumentId();
@@ -278,7 +278,7 @@ public final class OrderResource
 
     /** Falls back to the cluster, which remembers more closed orders than the model keeps. */
     private CompletableFuture<Void> queryCluster(
-        final HttpCall call, final OrderName name, final Instrument instrument, final long chainId)
+        final HttpCall call, final OrderIdentifier name, final Instrument instrument, final long chainId)
     {
         final QueryOrder command =
             new QueryOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
@@ -290,7 +290,7 @@ public final class OrderResource
             }
             if (ClusterFacade.isRejected(outcome))
             {
-                return cluster.explain(call, command, outcome, RejectTable.Request.QUERY).thenAccept(call::fail);
+                return cluster.explain(call, command, outcome, RejectCodeMapper.Request.QUERY).thenAccept(call::fail);
             }
             history.withStoredTerms(
                 call, chainId, outcome.order(), (closed) -> call.reply(queried(call, name, closed, instrument)));
@@ -299,7 +299,8 @@ public final class OrderResource
     }
 
     /** Falls back to the CQL store, which keeps all orders. */
-    private CompletableFuture<Void> queryStore(final HttpCall call, final OrderName name, final Instrument instrument)
+    private CompletableFuture<Void> queryStore(
+        final HttpCall call, final OrderIdentifier name, final Instrument instrument)
     {
         if (OrderState.NONE == name.orderId())
         {
@@ -313,8 +314,8 @@ public final class OrderResource
         {
             if (orders.isEmpty() || orders.get(0).orderId() != name.orderId())
             {
-                throw RejectTable.errorOf(
-                    RejectCode.UNKNOWN_ORDER, RejectTable.Request.QUERY,
+                throw RejectCodeMapper.errorOf(
+                    RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
                     "orderId: " + name.orderId() + " is no order of this account in " + instrument.compactSymbol());
             }
             call.reply(queried(call, name, orders.get(0), instrument));
@@ -339,17 +340,17 @@ public final class OrderResource
         return cluster.withModel(call, (model) -> history.orders(call, model, call.accountIn(model), query, (orders) ->
         {
             final JsonWriter json = new JsonWriter().beginArray();
-            orders.forEach((order) -> OrderJson.queried(call, json, order, instrument));
+            orders.forEach((order) -> OrderJsonWriter.queried(call, json, order, instrument));
             call.reply(json.endArray());
         }, "orderId", "startTime"));
     }
 
     private static JsonWriter queried(
-        final HttpCall call, final OrderName name, final OrderState order, final Instrument instrument)
+        final HttpCall call, final OrderIdentifier name, final OrderState order, final Instrument instrument)
     {
-        name.requireNames(order, RejectTable.Request.QUERY);
+        name.requireNames(order, RejectCodeMapper.Request.QUERY);
         final JsonWriter json = new JsonWriter();
-        OrderJson.queried(call, json, order, instrument);
+        OrderJsonWriter.queried(call, json, order, instrument);
         return json;
     }
 }

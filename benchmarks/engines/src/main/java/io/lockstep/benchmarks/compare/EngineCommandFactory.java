@@ -1,0 +1,76 @@
+package io.lockstep.benchmarks.compare;
+
+import io.lockstep.benchmarks.replay.CoreWorker;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds the JVM command lines of both engines, with the same Java, collector, heap and disk. Immutable. */
+final class EngineCommandFactory
+{
+    private static final int UNSAFE_WARNS_FROM_FEATURE = 24;
+    private static final String EXCHANGE_CORE = "io.lockstep.benchmarks.exchangecore.ExchangeCoreProcess";
+    /** JDK internals that exchange-core's Chronicle dependency needs. */
+    private static final List<String> EXCHANGE_CORE_OPENS = List.of(
+        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED", "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+        "--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.io=ALL-UNNAMED",
+        "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED");
+
+    private final String java;
+    private final int feature;
+    private final String exchangeCoreClasspath;
+    private final Path temporary;
+
+    /**
+     * @param java path of the java executable.
+     * @param feature its feature release, such as 17.
+     * @param exchangeCoreClasspath separate from Lockstep's class path.
+     * @param temporary folder for recordings and journals, on the disk under test.
+     */
+    EngineCommandFactory(
+        final String java, final int feature, final String exchangeCoreClasspath, final Path temporary)
+    {
+        this.java = java;
+        this.feature = feature;
+        this.exchangeCoreClasspath = exchangeCoreClasspath;
+        this.temporary = temporary;
+    }
+
+    List<String> ours(final String heap, final List<String> more, final String mainClass, final List<String> arguments)
+    {
+        final List<String> command = base(heap);
+        command.addAll(List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+            "--add-opens=java.base/java.util.zip=ALL-UNNAMED", "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
+        command.addAll(more);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+        command.addAll(arguments);
+        return command;
+    }
+
+    List<String> exchangeCore(final String heap, final List<String> arguments)
+    {
+        final List<String> command = base(heap);
+        command.addAll(EXCHANGE_CORE_OPENS);
+        command.addAll(List.of("-cp", exchangeCoreClasspath, EXCHANGE_CORE));
+        command.addAll(arguments);
+        return command;
+    }
+
+    List<String> worker(final Engine engine, final String heap, final Path stream, final List<String> more)
+    {
+        final List<String> arguments = List.of(engine.mode, stream.toString());
+        return engine.isOurs ? ours(heap, more, CoreWorker.class.getName(), arguments) : exchangeCore(heap, arguments);
+    }
+
+    private List<String> base(final String heap)
+    {
+        final List<String> command = new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-Xms" + heap, "-Xmx" + heap,
+            "-XX:-UsePerfData", "-Djava.io.tmpdir=" + temporary));
+        if (feature >= UNSAFE_WARNS_FROM_FEATURE)
+        {
+            command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
+        }
+        return command;
+    }
+}

@@ -1,0 +1,357 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.http.RawRequest;
+import io.lockstep.gateway.http.ReplySink;
+import io.lockstep.gateway.http.RequestDispatcher;
+import io.lockstep.gateway.http.SlowClientTracker;
+import io.lockstep.gateway.json.FlatJsonParser;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.limits.AddressRateLimiter;
+import io.lockstep.gateway.limits.QueryTimeLimiter;
+import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.model.OrderRateTracker;
+import io.lockstep.gateway.security.AddressAllowList;
+import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.gateway.security.RecvWindowValidator;
+import io.lockstep.gateway.security.SignedPayload;
+import io.lockstep.metrics.Scrape;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import static io.lockstep.gateway.api.Router.sync;
+
+/**
+ * The entry point of every API request: it finds the route, applies rate limits, authenticates, parses the parameters,
+ * and then calls the handler. Thread-safe.
+ */
+public final class ApiRequestFilter implements RequestDispatcher
+{
+    private static final Pattern KEY = Pattern.compile("^[A-Za-z0-9]{1,128}$");
+
+    private final Router router;
+    private final ApiKeyFile keys;
+    private final RequestRateLimiter meter;
+    private final LongSupplier epochMicros;
+    private final BooleanSupplier isBusy;
+    private final RequestMetrics counts = new RequestMetrics();
+    private final RenderQueue queryRenderer = new RenderQueue();
+    /** A separate queue, so that an order with many fills does not wait behind query responses. */
+    private final RenderQueue commandRenderer = new RenderQueue();
+    private final QueryTimeLimiter readTimeLimits = new QueryTimeLimiter();
+    private final SlowClientTracker unsentAnswers = new SlowClientTracker(SlowClientTracker.MAX_BYTES);
+
+    /**
+     * A request with named parameters, as the WebSocket API sends them.
+     *
+     * @param method of the equivalent HTTP route.
+     * @param path of the equivalent HTTP route.
+     * @param params without the key and the signature.
+     * @param timeUnit of the response's timestamps; null for milliseconds.
+     * @param apiKey null if none was sent.
+     * @param signer authenticates the request or throws; called only if the route is signed.
+     * @param address of the client; null exempts it from rate limits.
+     * @param identity the bytes that are equal in all copies of the request; called only if it sends a command.
+     */
+    public record NamedRequest(
+        String method,
+        String path,
+        Map<String, String> params,
+        String timeUnit,
+        String apiKey,
+        Supplier<ApiKey> signer,
+        InetAddress address,
+        Supplier<byte[]> identity)
+    {
+    }
+
+    /** Creates a gate without rate limits. */
+    public ApiRequestFilter(final Router router, final ApiKeyFile keys, final LongSupplier epochMicros)
+    {
+        this(
+            router, keys, new RequestRateLimiter(RateLimits.UNLIMITED, () -> 0, OrderRateTracker::new), () -> false,
+            epochMicros);
+    }
+
+    /**
+     * @param isBusy whether admission control is shedding new orders.
+     * @param epochMicros the server time, in microseconds since the epoch.
+     */
+    public ApiRequestFilter(
+        final Router router,
+        final ApiKeyFile keys,
+        final RequestRateLimiter meter,
+        final BooleanSupplier isBusy,
+        final LongSupplier epochMicros)
+    {
+        this.isBusy = isBusy;
+        this.meter = meter;
+        this.router = router;
+        this.keys = keys;
+        this.epochMicros = epochMicros;
+    }
+
+    @Override
+    public void reject(final ApiException error, final ReplySink sink)
+    {
+        new HttpCall("", "", new Params(), sink).fail(error);
+    }
+
+    @Override
+    public void dispatch(final RawRequest request, final ReplySink sink)
+    {
+        final RequestMetrics.Measured measured = counts.begin(sink);
+        final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
+        call.cameFrom(request.address());
+        call.run(() ->
+        {
+            meter.begin(call, request.address(), request.body().length > 0);
+            final Router.Route route = router.find(request.method(), request.path());
+            measured.route(route);
+            call.errorStyle(route.errorStyle());
+            if (Permission.TRADE == route.permission() && Lane.TRADE == route.lane() && isBusy.getAsBoolean())
+            {
+                // Shed load before verifying the signature, which costs more than everything else.
+                throw ApiErrors.busy("too many requests under way");
+            }
+            call.answerTimes(ResponseTimeUnit.of(request.timeUnit()));
+            call.accept(request.accept());
+            if (null == route.permission())
+            {
+                readParams(call.params(), request);
+            }
+            else
+            {
+                final ApiKey key =
+                    route.isSigned() ? prove(call, request) : find(request.apiKey(), request.address());
+                readParams(call.params(), request);
+                admit(call, route, key);
+            }
+            handle(call, route);
+        });
+    }
+
+    /** Dispatches a WebSocket API request to the equivalent HTTP route. The sink may be called on any thread. */
+    public void dispatch(final NamedRequest request, final ReplySink sink)
+    {
+        final RequestMetrics.Measured measured = counts.begin(sink);
+        final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
+        call.cameFrom(request.address());
+        call.run(() ->
+        {
+            meter.begin(call, request.address(), true);
+            final Router.Route route = router.find(request.method(), request.path());
+            measured.route(route);
+            call.answerTimes(ResponseTimeUnit.of(request.timeUnit()));
+            request.params().forEach(call.params()::add);
+            call.signedBytes(request.identity());
+            if (null != route.permission())
+            {
+                admit(call, route, route.isSigned() ?
+                    current(request.signer().get()) : find(request.apiKey(), request.address()));
+            }
+            handle(call, route);
+        });
+    }
+
+    private void handle(final HttpCall call, final Router.Route route)
+    {
+        meter.weigh(call, call.address());
+        final long clientId = null == call.key() ? -AddressRateLimiter.keyOf(call.address()) : call.accountId();
+        final Lane lane = route.lane();
+        call.admitted(
+            new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
+        call.whenSized((bytes) -> meter.chargeAnswer(call, bytes));
+        call.handle(route.handler());
+    }
+
+    @Override
+    public void charge(final InetAddress address, final int weight)
+    {
+        meter.charge(address, weight);
+    }
+
+    /** An address's use of its rate limits, as Binance's JSON array. The array is empty if there are no limits. */
+    public String usedLimits(final InetAddress address)
+    {
+        final JsonWriter json = new JsonWriter().beginArray();
+        meter.writeUsedWeight(json, address);
+        return json.endArray().toString();
+    }
+
+    /**
+     * Adds the route {@code /metrics}. Call it before the server starts.
+     *
+     * @param readers the addresses that may scrape.
+     * @param executor runs {@code text}, which reads files.
+     */
+    public void serveMetrics(final AddressAllowList readers, final Executor executor, final Supplier<String> text)
+    {
+        router.open("GET", "/metrics", sync((call) ->
+        {
+            if (!readers.permits(call.address()))
+            {
+                throw new ApiException(403, -2015, "Invalid API-key, IP, or permissions for action.",
+                    "metrics.readers: lets in " + readers, null);
+            }
+            executor.execute(() -> call.run(() -> call.reply(Scrape.CONTENT_TYPE, text.get())));
+        }));
+    }
+
+    /** Lets the caller add further routes. Call it before the server starts. */
+    public void addRoutes(final Consumer<Router> routes)
+    {
+        routes.accept(router);
+    }
+
+    public RequestMetrics counts()
+    {
+        return counts;
+    }
+
+    @Override
+    public SlowClientTracker unsentAnswers()
+    {
+        return unsentAnswers;
+    }
+
+    /** Method and path of each route. */
+    List<String> routes()
+    {
+        return router.names();
+    }
+
+    @Override
+    public String allowedMethods(final String path)
+    {
+        return router.allowedMethods(path);
+    }
+
+    /** Registers a listener for revoked or changed API keys. It gets the old key, on any thread. */
+    public void whenVoid(final Consumer<ApiKey> listener)
+    {
+        keys.whenVoid(listener);
+    }
+
+    /** Returns the key of a logged-on session, or throws if it has been revoked or changed since the logon. */
+    public ApiKey current(final ApiKey key)
+    {
+        if (!isCurrent(key))
+        {
+            throw ApiErrors.notPermitted("apiKey: was revoked or changed since the session was logged on");
+        }
+        return key;
+    }
+
+    /** False once the key has been revoked or changed. */
+    public boolean isCurrent(final ApiKey key)
+    {
+        return key == keys.find(key.key());
+    }
+
+    private ApiKey find(final String apiKey, final InetAddress address)
+    {
+        if (null == apiKey || !KEY.matcher(apiKey).matches())
+        {
+            throw ApiErrors.noKey();
+        }
+        final ApiKey key = keys.find(apiKey);
+        if (null == key)
+        {
+            throw ApiErrors.notPermitted("X-MBX-APIKEY: no such key");
+        }
+        if (!key.permits(address))
+        {
+            throw ApiErrors.notPermitted(
+                "X-MBX-APIKEY: the key may not be used from " + (null == address ? "here" : address.getHostAddress()));
+        }
+        return key;
+    }
+
+    /**
+     * Authenticates a request: returns its API key, or throws unless the signature is valid. The key's name and the
+     * address may be null.
+     */
+    public ApiKey prove(final String apiKey, final SignedPayload payload, final InetAddress address)
+    {
+        final ApiKey key = find(apiKey, address);
+        key.authenticate(payload);
+        return key;
+    }
+
+    private ApiKey prove(final HttpCall call, final RawRequest request)
+    {
+        final SignedPayload payload = request.signedPayload();
+        call.signedBytes(payload::joined);
+        return prove(request.apiKey(), payload, request.address());
+    }
+
+    private void admit(final HttpCall call, final Router.Route route, final ApiKey key)
+    {
+        final Permission permission = route.permission();
+        AuditLogger.follow(call, permission, key);
+        final Params params = call.params();
+        // Always read both, because some clients also sign requests that need no signature.
+        final String timestamp = params.optional("timestamp");
+        final String recvWindow = params.optional("recvWindow");
+        final long expiresAtUs = route.isSigned() ?
+            RecvWindowValidator.check(timestamp, recvWindow, epochMicros.getAsLong()) : Long.MAX_VALUE;
+        require(key, permission);
+        if ((Permission.READ == permission || Permission.TRADE == permission) && params.has("user_id") &&
+            params.optionalId("user_id", key.accountId()) != key.accountId())
+        {
+            throw ApiErrors.foreignAccount();
+        }
+        call.signedBy(key, route.isSigned() ? params.optionalTimeNs("timestamp", 0) : 0, expiresAtUs);
+    }
+
+    /** Throws unless the key has the permission. READ and TRADE also need a key with an account. */
+    public static void require(final ApiKey key, final Permission permission)
+    {
+        if (!key.permits(permission))
+        {
+            throw ApiErrors.notPermitted("X-MBX-APIKEY: the key lacks the permission " + permission);
+        }
+        if ((Permission.READ == permission || Permission.TRADE == permission) && ApiKey.NO_ACCOUNT == key.accountId())
+        {
+            throw ApiErrors.notPermitted("X-MBX-APIKEY: the key belongs to no account");
+        }
+    }
+
+    private static void readParams(final Params params, final RawRequest request)
+    {
+        params.addEncoded(SignedPayload.withoutSignature(request.rawQuery()));
+        params.endQuery();
+        if (!request.hasJson())
+        {
+            params.addEncoded(SignedPayload.withoutSignature(
+                new String(request.body(), StandardCharsets.ISO_8859_1)));
+            return;
+        }
+        try
+        {
+            FlatJsonParser.read(request.body(), params::add);
+        }
+        catch (final IOException ex)
+        {
+            throw ApiErrors.badRequest(
+                -1100, "Illegal characters found in a parameter.",
+                "body: must be one flat JSON object of strings, numbers, booleans and lists of strings");
+        }
+    }
+}

@@ -1,0 +1,335 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.cluster.FillReport;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.json.Decimals;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.TradeView;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
+
+import java.util.List;
+
+/** Writes orders and fills as JSON. Stateless. */
+public final class OrderJsonWriter
+{
+    /** The response type that {@code newOrderRespType} selects. */
+    enum Detail
+    {
+        ACK, RESULT, FULL
+    }
+
+    private OrderJsonWriter()
+    {
+    }
+
+    static JsonWriter placed(
+        final HttpCall call,
+        final Outcome outcome,
+        final List<FillReport> fills,
+        final Instrument instrument,
+        final Detail detail,
+        final ReferenceData data)
+    {
+        final JsonWriter json = new JsonWriter();
+        placed(call, json, outcome, fills, instrument, detail, data);
+        return json;
+    }
+
+    /** The number of fills that the response lists. */
+    static int rows(final Detail detail, final List<FillReport> fills)
+    {
+        return Detail.FULL == detail && null != fills ? fills.size() : 0;
+    }
+
+    /** If {@code fills} is null the field is omitted, because an empty array would claim that there are none. */
+    static void placed(
+        final HttpCall call,
+        final JsonWriter json,
+        final Outcome outcome,
+        final List<FillReport> fills,
+        final Instrument instrument,
+        final Detail detail,
+        final ReferenceData data)
+    {
+        final OrderState order = outcome.order();
+        json.beginObject();
+        identity(json, order, instrument, order.clientOrderId());
+        json.field("transactTime", call.time(outcome.clusterTimeNs()));
+        duplicate(json, outcome);
+        if (Detail.ACK != detail)
+        {
+            state(call, json, order, instrument);
+            json.field("workingTime", workingTime(call, order));
+        }
+        if (Detail.FULL == detail && null != fills)
+        {
+            json.beginArray("fills");
+            for (final FillReport fill : fills)
+            {
+                json.beginObject()
+                    .field("price", fill.price(), instrument.priceScale())
+                    .field("qty", fill.quantity(), instrument.quantityScale());
+                final Asset feeAsset = feeAsset(data, fill.feeAssetId(), order.side(), instrument);
+                json.field("commission", OrderState.NONE == fill.fee() ? 0 : fill.fee(), feeAsset.scale())
+                    .field("commissionAsset", feeAsset.code())
+                    .field("tradeId", fill.tradeId())
+                    .endObject();
+            }
+            json.endArray();
+        }
+        json.endObject();
+    }
+
+    static void cancelled(
+        final HttpCall call,
+        final JsonWriter json,
+        final OrderState order,
+        final Outcome outcome,
+        final Instrument instrument,
+        final String cancelId)
+    {
+        json.beginObject().field("origClientOrderId", order.clientOrderId());
+        identity(json, order, instrument, null == cancelId ? order.clientOrderId() : cancelId);
+        json.field("transactTime", call.time(outcome.clusterTimeNs()));
+        duplicate(json, outcome);
+        state(call, json, order, instrument);
+        json.endObject();
+    }
+
+    /** Writes the field {@code duplicate} only for a duplicate, so that a first response has only Binance's fields. */
+    public static JsonWriter duplicate(final JsonWriter json, final Outcome outcome)
+    {
+        return outcome.isDuplicate() ? json.field("duplicate", true) : json;
+    }
+
+    static JsonWriter amended(
+        final HttpCall call, final Outcome outcome, final Instrument instrument, final String oldClientOrderId)
+    {
+        final OrderState order = outcome.order();
+        final JsonWriter json = duplicate(new JsonWriter().beginObject(), outcome)
+            .field("transactTime", call.time(outcome.clusterTimeNs()))
+            .field("executionId", outcome.eventSeq())
+            .name("amendedOrder").beginObject()
+            .field("symbol", instrument.compactSymbol())
+            .field("orderId", order.orderId())
+            .field("orderListId", order.orderListId())
+            .field("origClientOrderId", null == oldClientOrderId ? order.clientOrderId() : oldClientOrderId)
+            .field("clientOrderId", order.clientOrderId())
+            .field("price", orZero(order.price()), instrument.priceScale())
+            .field("qty", quantityOf(order), instrument.quantityScale())
+            .field("executedQty", order.cumQuantity(), instrument.quantityScale())
+            .field("preventedQty", 0, instrument.quantityScale())
+            .field("quoteOrderQty", orZero(order.quoteQuantity()), instrument.quote().scale())
+            .field("cumulativeQuoteQty", order.cumQuoteAmount(), instrument.quote().scale())
+            .field("status", status(order))
+            .field("timeInForce", order.timeInForce().name())
+            .field("type", order.orderType().name())
+            .field("side", order.side().name())
+            .field("workingTime", workingTime(call, order));
+        selfTradePrevention(json, order);
+        return json.endObject().endObject();
+    }
+
+    static void queried(
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+    {
+        json.beginObject();
+        identity(json, order, instrument, order.clientOrderId());
+        state(call, json, order, instrument);
+        if (OrderState.NONE == order.stopPrice() && !isStopPriceUnknown(order))
+        {
+            json.field("stopPrice", 0, instrument.priceScale());
+        }
+        if (OrderState.NONE == order.displayQuantity())
+        {
+            json.field("icebergQty", 0, instrument.quantityScale());
+        }
+        json.field("time", call.time(order.createTimeNs()))
+            .field("updateTime", call.time(order.updateTimeNs()))
+            .field("isWorking", OrderState.NONE != order.workingTimeNs())
+            .field("workingTime", workingTime(call, order))
+            .endObject();
+    }
+
+    public static void trade(
+        final HttpCall call,
+        final JsonWriter json,
+        final AccountTrade fill,
+        final Instrument instrument,
+        final ReferenceData data)
+    {
+        final TradeView trade = fill.trade();
+        final Asset feeAsset = feeAsset(data, fill.feeAssetId(), fill.isBuyer() ? Side.BUY : Side.SELL, instrument);
+        json.beginObject()
+            .field("symbol", instrument.compactSymbol())
+            .field("id", trade.tradeId())
+            .field("orderId", fill.orderId())
+            .field("orderListId", fill.orderListId())
+            .field("price", trade.price(), instrument.priceScale())
+            .field("qty", trade.quantity(), instrument.quantityScale())
+            .field("quoteQty", trade.quoteAmount(), instrument.quote().scale())
+            .field("commission", fill.fee(), feeAsset.scale())
+            .field("commissionAsset", feeAsset.code())
+            .field("time", call.time(trade.timeNs()))
+            .field("isBuyer", fill.isBuyer())
+            .field("isMaker", fill.isMaker())
+            .field("isBestMatch", true)
+            .endObject();
+    }
+
+    public static void legacyOrder(
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+    {
+        json.beginObject()
+            .field("order_id", order.orderId())
+            .field("cid", order.clientOrderId())
+            .field("symbol", instrument.symbol())
+            .field("side", Side.BUY == order.side() ? "Buy" : "Sell")
+            .field("order_type", OrderState.NONE == order.price() ? "Market" : "Limit")
+            .field("price", OrderState.NONE == order.price() ? null :
+                Decimals.toText(order.price(), instrument.priceScale()))
+            .field("quantity", quantityOf(order), instrument.quantityScale())
+            .field("filled_quantity", order.cumQuantity(), instrument.quantityScale())
+            .field("filled_quote_amount", order.cumQuoteAmount(), instrument.quote().scale())
+            .field("status", status(order))
+            .field("order_status", legacyStatus(order))
+            .field("created_at", call.time(order.createTimeNs()))
+            .field("updated_at", call.time(order.updateTimeNs()))
+            .endObject();
+    }
+
+    public static void legacyTrade(
+        final HttpCall call,
+        final JsonWriter json,
+        final AccountTrade fill,
+        final Instrument instrument,
+        final ReferenceData data)
+    {
+        final TradeView trade = fill.trade();
+        final Asset feeAsset = feeAsset(data, fill.feeAssetId(), fill.isBuyer() ? Side.BUY : Side.SELL, instrument);
+        json.beginObject()
+            .field("trade_id", trade.tradeId())
+            .field("order_id", fill.orderId())
+            .field("symbol", instrument.symbol())
+            .field("role", fill.isBuyer() ? "BUYER" : "SELLER")
+            .field("price", trade.price(), instrument.priceScale())
+            .field("quantity", trade.quantity(), instrument.quantityScale())
+            .field("quote_amount", trade.quoteAmount(), instrument.quote().scale())
+            .field("fee", fill.fee(), feeAsset.scale())
+            .field("fee_asset", feeAsset.code())
+            .field("is_maker", fill.isMaker())
+            .field("settled_at", call.time(trade.timeNs()))
+            .endObject();
+    }
+
+    /** The legacy API's name of the order's status. */
+    public static String legacyStatus(final OrderState order)
+    {
+        return switch (order.status())
+        {
+            case PARTIALLY_FILLED -> "PartiallyFilled";
+            case FILLED -> "Filled";
+            case CANCELED -> "Cancelled";
+            case EXPIRED -> "Expired";
+            default -> "Accepted";
+        };
+    }
+
+    private static void identity(
+        final JsonWriter json, final OrderState order, final Instrument instrument, final String clientOrderId)
+    {
+        json.field("symbol", instrument.compactSymbol())
+            .field("orderId", order.orderId())
+            .field("orderListId", order.orderListId())
+            .field("clientOrderId", clientOrderId);
+    }
+
+    private static void state(
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+    {
+        json.field("price", orZero(order.price()), instrument.priceScale())
+            .field("origQty", quantityOf(order), instrument.quantityScale())
+            .field("executedQty", order.cumQuantity(), instrument.quantityScale())
+            .field("origQuoteOrderQty", orZero(order.quoteQuantity()), instrument.quote().scale())
+            .field("cummulativeQuoteQty", order.cumQuoteAmount(), instrument.quote().scale())
+            .field("status", status(order))
+            .field("timeInForce", order.timeInForce().name())
+            .field("type", order.orderType().name())
+            .field("side", order.side().name());
+        if (OrderState.NONE != order.stopPrice())
+        {
+            json.field("stopPrice", order.stopPrice(), instrument.priceScale());
+        }
+        if (0 != order.trailingDelta())
+        {
+            json.field("trailingDelta", order.trailingDelta());
+        }
+        if (OrderState.NONE != order.trailingTimeNs())
+        {
+            json.field("trailingTime", call.time(order.trailingTimeNs()));
+        }
+        if (OrderState.NONE != order.displayQuantity())
+        {
+            json.field("icebergQty", order.displayQuantity(), instrument.quantityScale());
+        }
+        if (OrderState.NONE != order.expireTimeNs())
+        {
+            json.field("goodTillDate", call.time(order.expireTimeNs()));
+        }
+        selfTradePrevention(json, order);
+    }
+
+    private static void selfTradePrevention(final JsonWriter json, final OrderState order)
+    {
+        final SelfTradePrevention mode = order.selfTradePrevention();
+        if (null != mode && SelfTradePrevention.NULL_VAL != mode)
+        {
+            json.field("selfTradePreventionMode", mode.name());
+        }
+    }
+
+    /** The cluster still reports orders that the model has evicted, but without their stop price. */
+    private static boolean isStopPriceUnknown(final OrderState order)
+    {
+        return null == order.selfTradePrevention() && order.isConditional();
+    }
+
+    private static long orZero(final long value)
+    {
+        return OrderState.NONE == value ? 0 : value;
+    }
+
+    private static long workingTime(final HttpCall call, final OrderState order)
+    {
+        return OrderState.NONE == order.workingTimeNs() ? -1 : call.time(order.workingTimeNs());
+    }
+
+    private static long quantityOf(final OrderState order)
+    {
+        return OrderState.NONE == order.quantity() ? order.cumQuantity() : order.quantity();
+    }
+
+    static String status(final OrderState order)
+    {
+        return OrderState.statusName(order.status(), order.closeReason());
+    }
+
+    /** A report without a fee names no fee asset. It defaults to the received asset, from which fees are taken. */
+    private static Asset feeAsset(
+        final ReferenceData data, final int assetId, final Side side, final Instrument instrument)
+    {
+        final Asset asset = data.asset(assetId);
+        if (null != asset)
+        {
+            return asset;
+        }
+        return Side.BUY == side ? instrument.base() : instrument.quote();
+    }
+}

@@ -1,0 +1,78 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.model.OrderRateTracker;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.ReferenceData;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The request handlers' access to the cluster and the read model. Thread-safe and non-blocking.
+ * <p>
+ * A request is admitted at once, and passed to the cluster agent's thread by a task given to {@code handOff}. Its
+ * future completes on that thread. A caller on another thread should delay the task until it has attached its stages,
+ * because a stage attached to a completed future runs on the attaching thread.
+ */
+public interface AsyncClusterClient
+{
+    /**
+     * Sends a command in the requester's lane.
+     *
+     * @param key the idempotency key, or null for none.
+     * @param expiresAtUs the time since the epoch after which the command must not be sent.
+     * @return the outcome. Without a session or room in the lane, nothing is sent and the future has already failed
+     *     with {@link ClusterStatus#busyError()}.
+     */
+    CompletableFuture<Outcome> submit(
+        Requester requester, ClusterCommand command, RequestKey key, long expiresAtUs, Executor handOff);
+
+    /**
+     * The client's timestamp on the request that cancelled an order. Call it only inside a query passed to {@link
+     * #read}.
+     *
+     * @param clusterTimeNs when the order was cancelled.
+     * @return nanoseconds since the epoch; {@code clusterTimeNs} if this gateway does not know the request.
+     */
+    default long cancelSignedAtNs(final long accountId, final long clusterTimeNs)
+    {
+        return clusterTimeNs;
+    }
+
+    /**
+     * Reads the model once it includes every command that this gateway has acknowledged (read-your-writes).
+     *
+     * @param query runs on the agent's thread. It must copy any mutable part of the model that it returns.
+     * @param fallback runs instead: on the agent's thread at the timeout, or at once on the caller's thread if the
+     *     model is not ready or the lane is full.
+     * @return the result or the exception of the function that ran.
+     */
+    <T> CompletableFuture<T> read(
+        Requester requester, Function<ReadModel, T> query, Supplier<T> fallback, Executor handOff);
+
+    /**
+     * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid
+     * without a {@link #read}, provided that the data it shows has not changed.
+     */
+    default boolean isUpToDate()
+    {
+        return false;
+    }
+
+    /** An immutable snapshot of the current assets and instruments. */
+    ReferenceData referenceData();
+
+    /** A live view of the exchange's order rate limits and counts. */
+    OrderRateTracker orderRates();
+
+    ClusterStatus status();
+
+    /** Whether admission control is shedding new orders, because those in flight take too long. */
+    default boolean isBusy()
+    {
+        return false;
+    }
+}

@@ -1,0 +1,265 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.ReferenceData;
+import org.agrona.DirectBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Applies the event stream to the read model on the agent's thread, and publishes its progress to other threads. It
+ * never skips an event: if one cannot be applied, the feed stops and the gateway reports not ready.
+ */
+final class ModelUpdater implements EventHandler
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ModelUpdater.class);
+    private static final int EVENT_LIMIT = 256;
+    private static final long ESTIMATE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ReadModel model = new ReadModel();
+    private ModelObserver observer = ModelObserver.NONE;
+    private boolean isObserved;
+    private EventFeed feed;
+    /** The stream position and the chain hash before the last event. */
+    private long before;
+    private long beforeHash;
+    private long after;
+    private long afterHash;
+    private long readEventSeq;
+    private long begunEventSeq;
+    private long nextEstimateNs;
+    private volatile long heapBytes;
+    private volatile ReferenceData referenceData = ReferenceData.EMPTY;
+    private volatile boolean hasCaughtUp;
+    private volatile String fault;
+    private volatile long eventSeq;
+    private volatile long versionGaps;
+    private volatile long behindSinceNs;
+
+    void attach(final EventFeed eventFeed)
+    {
+        feed = eventFeed;
+    }
+
+    void observe(final ModelObserver modelObserver)
+    {
+        observer = modelObserver;
+    }
+
+    @Override
+    public void onEvent(
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final long seq,
+        final long endPosition,
+        final long chainHash)
+    {
+        if (seq > model.eventSeq())
+        {
+            model.apply(buffer, offset);
+        }
+        before = after;
+        beforeHash = afterHash;
+        after = endPosition;
+        afterHash = chainHash;
+        readEventSeq = seq;
+    }
+
+    /**
+     * Starts from a restored model and expects the events after the checkpoint. The first of them may already be in the
+     * model. Reading such an event again verifies that the model was built from this event stream.
+     */
+    void begin(final ReadModel known, final Checkpoint checkpoint)
+    {
+        model.take(known);
+        before = 0;
+        beforeHash = 0;
+        after = checkpoint.position();
+        afterHash = checkpoint.chainHash();
+        readEventSeq = checkpoint.eventSeq();
+        begunEventSeq = Math.max(model.eventSeq(), model.restoredEventSeq());
+        heapBytes = model.heapBytes();
+        publish();
+    }
+
+    /** Switches to a model that is at the same event and has more history. */
+    void take(final ModelUpdater other)
+    {
+        model.take(other.model);
+        before = other.before;
+        beforeHash = other.beforeHash;
+    }
+
+    /** Whether the model is consistent, so that it may be saved for the next start. */
+    boolean isSound()
+    {
+        return hasCaughtUp && null == fault && 0 == model.versionGapCount() && model.isAtCommandBoundary();
+    }
+
+    /** The checkpoint before the model's last event; null until an event has been read. */
+    Checkpoint checkpointBefore()
+    {
+        return readEventSeq == model.eventSeq() && (before > 0 || 1 == readEventSeq) ?
+            new Checkpoint(readEventSeq - 1, before, beforeHash) : null;
+    }
+
+    /** The chain hash after the last event. */
+    long chainHash()
+    {
+        return afterHash;
+    }
+
+    private void publish()
+    {
+        if (model.eventSeq() != eventSeq && model.isAtCommandBoundary())
+        {
+            eventSeq = model.eventSeq();
+            referenceData = model.referenceData();
+            versionGaps = model.versionGapCount();
+        }
+    }
+
+    int poll()
+    {
+        if (null != fault)
+        {
+            return 0;
+        }
+        try
+        {
+            final int work = feed.poll(EVENT_LIMIT);
+            publish();
+            return work;
+        }
+        catch (final RuntimeException ex)
+        {
+            fault = String.valueOf(ex.getMessage());
+            LOGGER.error("read model stopped at event {}", model.eventSeq(), ex);
+            return 1;
+        }
+    }
+
+    /**
+     * Tracks the model's lag behind the highest eventSeq in the cluster's replies. The model has caught up once it has
+     * reached that event for the first time.
+     */
+    void track(final long nowNs, final long seenEventSeq, final boolean isProbed)
+    {
+        if (null == fault && isProbed && !hasCaughtUp && seenEventSeq < begunEventSeq)
+        {
+            feed.rejectStart("it is at event " + begunEventSeq + ", ahead of the cluster at " + seenEventSeq);
+        }
+        if (eventSeq >= seenEventSeq)
+        {
+            if (0 != behindSinceNs)
+            {
+                behindSinceNs = 0;
+            }
+            if (isProbed && !hasCaughtUp && readEventSeq >= eventSeq && eventSeq >= begunEventSeq)
+            {
+                hasCaughtUp = true;
+                LOGGER.info("read model has caught up at event {}", eventSeq);
+            }
+        }
+        else if (0 == behindSinceNs)
+        {
+            behindSinceNs = nowNs;
+        }
+        if (hasCaughtUp && null == fault && model.isAtCommandBoundary())
+        {
+            notifyObserver(nowNs);
+            feed.onCycle(nowNs);
+        }
+        else if (null != fault)
+        {
+            observer.onStopped(nowNs);
+        }
+        if (0 == heapBytes || nowNs - nextEstimateNs >= 0)
+        {
+            nextEstimateNs = nowNs + ESTIMATE_INTERVAL_NS;
+            heapBytes = Math.max(1, model.heapBytes());
+        }
+    }
+
+    /** The time until {@link #track} must run again if no event arrives. */
+    long idleTimeoutNs(final long nowNs)
+    {
+        if (!isObserved || null != fault || !model.isAtCommandBoundary())
+        {
+            return Long.MAX_VALUE;
+        }
+        return feed.isSaving() ? ModelObserver.POLL_INTERVAL_NS : observer.idleTimeoutNs(nowNs);
+    }
+
+    private void notifyObserver(final long nowNs)
+    {
+        if (!isObserved)
+        {
+            isObserved = true;
+            observer.onReady(model, nowNs);
+            model.listen(observer);
+        }
+        observer.onCycle(nowNs);
+    }
+
+    void close()
+    {
+        feed.close();
+    }
+
+    /** For the agent's thread only. */
+    ReadModel model()
+    {
+        return model;
+    }
+
+    /** The last event of the last complete command. */
+    long eventSeq()
+    {
+        return eventSeq;
+    }
+
+    ReferenceData referenceData()
+    {
+        return referenceData;
+    }
+
+    boolean hasCaughtUp()
+    {
+        return hasCaughtUp;
+    }
+
+    /** The reason why the feed has stopped, or null while it runs. */
+    String fault()
+    {
+        return fault;
+    }
+
+    /** The estimated size of the model, at most a second old. */
+    long heapBytes()
+    {
+        return heapBytes;
+    }
+
+    long versionGaps()
+    {
+        return versionGaps;
+    }
+
+    /** When the model began to lag behind the cluster's replies; 0 if it is current. */
+    long behindSinceNs()
+    {
+        return behindSinceNs;
+    }
+
+    /** The first event that the gateway must read after a restart. */
+    long neededEventSeq()
+    {
+        return feed.neededEventSeq();
+    }
+}

@@ -1,0 +1,145 @@
+package io.lockstep.gateway.model;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Mirrors the cluster's limits on new orders, and each account's order counts. The read model's thread writes; any
+ * thread may read.
+ */
+public final class OrderRateTracker
+{
+    /** No limit. */
+    public static final int NONE = 0;
+    /** Sentinel: the account uses the exchange-wide limit. */
+    public static final int AS_ALL = -1;
+    private static final long TEN_SECONDS_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+    private static final Orders NO_ORDERS = new Orders(0, 0, 0);
+
+    private final Map<Long, Limits> own = new ConcurrentHashMap<>();
+    private final Map<Long, Orders> placed = new ConcurrentHashMap<>();
+    /** The exchange-wide limits. Null until the first limit is set, since the cluster counts no orders before that. */
+    private volatile Limits ofAll;
+
+    /** The maximum number of new orders per account; {@link #NONE} means unlimited. */
+    public record Limits(int perTenSeconds, int perDay)
+    {
+        private Limits image(final ModelSerializer image)
+        {
+            return new Limits(image.value(perTenSeconds), image.value(perDay));
+        }
+    }
+
+    /** An account's order counts in the windows that contain {@code timeNs}. */
+    private record Orders(long timeNs, int inTenSeconds, int inDay)
+    {
+        private Orders image(final ModelSerializer image)
+        {
+            return new Orders(image.value(timeNs), image.value(inTenSeconds), image.value(inDay));
+        }
+
+        private int inTenSecondsOf(final long nowNs)
+        {
+            return timeNs / TEN_SECONDS_NS == nowNs / TEN_SECONDS_NS ? inTenSeconds : 0;
+        }
+
+        private int inDayOf(final long nowNs)
+        {
+            return timeNs / DAY_NS == nowNs / DAY_NS ? inDay : 0;
+        }
+    }
+
+    /** Sets the exchange-wide limits. */
+    void set(final Limits limits)
+    {
+        ofAll = limits;
+    }
+
+    /** Overrides the limits for one account. */
+    void set(final long accountId, final Limits limits)
+    {
+        count();
+        own.put(accountId, limits);
+    }
+
+    /** Starts counting the orders of all accounts, as the cluster does once any limit is set. */
+    void count()
+    {
+        ofAll = ofAll();
+    }
+
+    int entryCount()
+    {
+        return own.size() + placed.size();
+    }
+
+    void placed(final long accountId, final long timeNs)
+    {
+        if (null != ofAll)
+        {
+            final Orders before = placed.getOrDefault(accountId, NO_ORDERS);
+            placed.put(accountId, new Orders(timeNs, before.inTenSecondsOf(timeNs) + 1, before.inDayOf(timeNs) + 1));
+        }
+    }
+
+    /** The exchange-wide limits, for accounts without an override. */
+    public Limits ofAll()
+    {
+        final Limits limits = ofAll;
+        return null == limits ? new Limits(NONE, NONE) : limits;
+    }
+
+    /** The effective limits of an account. */
+    public Limits of(final long accountId)
+    {
+        final Limits all = ofAll();
+        final Limits limits = own.getOrDefault(accountId, all);
+        return new Limits(
+            AS_ALL == limits.perTenSeconds ? all.perTenSeconds : limits.perTenSeconds,
+            AS_ALL == limits.perDay ? all.perDay : limits.perDay);
+    }
+
+    /** The account's new orders in the 10-second window that contains the epoch time {@code nowNs}. */
+    public int inTenSeconds(final long accountId, final long nowNs)
+    {
+        return placed.getOrDefault(accountId, NO_ORDERS).inTenSecondsOf(nowNs);
+    }
+
+    /** The account's new orders on the UTC day that contains the epoch time {@code nowNs}. */
+    public int inDay(final long accountId, final long nowNs)
+    {
+        return placed.getOrDefault(accountId, NO_ORDERS).inDayOf(nowNs);
+    }
+
+    /** Saves or loads the exchange-wide limits. */
+    void image(final ModelSerializer image)
+    {
+        if (image.value(null != ofAll))
+        {
+            ofAll = ofAll().image(image);
+        }
+    }
+
+    /** Saves or loads an account's limits and order counts. */
+    void image(final ModelSerializer image, final long accountId)
+    {
+        if (image.value(own.containsKey(accountId)))
+        {
+            own.put(accountId, own.getOrDefault(accountId, ofAll()).image(image));
+        }
+        if (image.value(placed.containsKey(accountId)))
+        {
+            placed.put(accountId, placed.getOrDefault(accountId, NO_ORDERS).image(image));
+        }
+    }
+
+    /** Restores an account's limits and order counts from a node snapshot. */
+    void restore(
+        final long accountId, final Limits limits, final long timeNs, final int inTenSeconds, final int inDay)
+    {
+        own.put(accountId, limits);
+        placed.put(accountId, new Orders(timeNs, inTenSeconds, inDay));
+    }
+}

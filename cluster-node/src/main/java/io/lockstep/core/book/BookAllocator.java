@@ -1,0 +1,174 @@
+package io.lockstep.core.book;
+
+import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.Invariants;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.core.ubs.UBSCore;
+
+/**
+ * The off-heap allocator for the order records and price pages of all books.
+ * <p>
+ * A record is addressed by an int reference in units of 16 bytes, which reaches 32 GiB. Reference 0 means none. The
+ * free lists are LIFO, because the record freed last is still in the cache. All books share them, so memory use is
+ * bounded by the peak number of open orders.
+ */
+public final class BookAllocator
+{
+    private static final int UNIT_BITS = 4;
+    static final int ORDER_UNITS = Order.LENGTH >> UNIT_BITS;
+
+    static
+    {
+        // Worst case: every order has an extension record, and every open order is alone in its price page.
+        final long openOrders = ExchangeLimits.MAX_OPEN_ORDERS + 1L;
+        final long keptOrders = (long)ExchangeLimits.MAX_ACCOUNTS * ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT + 1;
+        Invariants.require(
+            (openOrders + keptOrders) * 2 * ORDER_UNITS + openOrders * PricePage.LEVELS < Integer.MAX_VALUE,
+            "a record reference fits an int");
+    }
+
+    private final OffHeapMemory memory = new OffHeapMemory(64 * 1024);
+    private final PriceLevels levels = new PriceLevels(memory);
+    private final UBSCore ubs;
+    private final ReferenceData referenceData;
+    private final PriceIndex.NodePool indexNodes = new PriceIndex.NodePool();
+    private int end = ORDER_UNITS;
+    private int freeOrder;
+    private PricePage freePage;
+
+    public BookAllocator(final UBSCore ubs, final ReferenceData referenceData)
+    {
+        this.ubs = ubs;
+        this.referenceData = referenceData;
+        // Prefetching may follow the links of record 0, so they must lead back to record 0.
+        for (int field = 0; field < Order.LENGTH; field += Long.BYTES)
+        {
+            memory.putLong(field, 0);
+        }
+    }
+
+    static long offset(final int ref)
+    {
+        return (long)ref << UNIT_BITS;
+    }
+
+    /** Creates a separate order flyweight, for callers that read several orders at a time. */
+    public Order newView()
+    {
+        return new Order(memory, ubs, referenceData);
+    }
+
+    OffHeapMemory records()
+    {
+        return memory;
+    }
+
+    PriceLevels levels()
+    {
+        return levels;
+    }
+
+    PriceIndex.NodePool indexNodes()
+    {
+        return indexNodes;
+    }
+
+    /** Returns a page of empty price levels. The caller must set its key. */
+    PricePage takePage()
+    {
+        final PricePage page = freePage;
+        if (null == page)
+        {
+            return newPage();
+        }
+        freePage = page.higher;
+        return page;
+    }
+
+    private PricePage newPage()
+    {
+        final PricePage page = new PricePage(takeNew(PricePage.LEVELS));
+        for (int slot = 0; slot < PricePage.LEVELS; slot++)
+        {
+            levels.create(page.levels + slot);
+        }
+        return page;
+    }
+
+    /** Frees a page whose price levels are all empty. */
+    void givePage(final PricePage page)
+    {
+        page.lower = null;
+        page.higher = freePage;
+        freePage = page;
+    }
+
+    /** Returns the bytes used by all records, free ones included. */
+    public long recordBytes()
+    {
+        return offset(end);
+    }
+
+    private int takeNew(final int units)
+    {
+        final int ref = end;
+        end += units;
+        memory.ensure(offset(end));
+        return ref;
+    }
+
+    private int takeRecord()
+    {
+        final int ref = freeOrder;
+        if (Order.NONE == ref)
+        {
+            return takeNew(ORDER_UNITS);
+        }
+        freeOrder = memory.getInt(offset(ref) + Order.NEXT);
+        return ref;
+    }
+
+    private void giveRecord(final int ref)
+    {
+        memory.putInt(offset(ref) + Order.NEXT, freeOrder);
+        freeOrder = ref;
+    }
+
+    /** Creates an order's record, not yet linked into any book or list. Returns {@code view}, moved to the record. */
+    public Order create(final OrderDraft draft, final Order view)
+    {
+        final int ref = takeRecord();
+        return view.at(ref).create(draft, OrderExtensionCodec.isNeeded(draft) ? takeRecord() : Order.NONE);
+    }
+
+    /** Copies an order from another memory block into this one. Returns {@code view}, moved to the copy. */
+    public Order copy(final Order order, final Order view)
+    {
+        final int extension = Order.NONE == order.extension() ? Order.NONE : takeRecord();
+        order.copyTo(view.at(takeRecord()), extension);
+        return view;
+    }
+
+    /** Changes an order's client order id, adding an extension record if the id needs one. */
+    public void rename(final Order order, final RequestId clientOrderId)
+    {
+        if (Order.NONE == order.extension() && OrderExtensionCodec.isNeeded(clientOrderId))
+        {
+            order.addExtension(takeRecord());
+        }
+        order.rename(clientOrderId);
+    }
+
+    /** Frees the records of a closed order. Nothing may refer to the order any more. */
+    public void discard(final Order order)
+    {
+        final int extension = order.extension();
+        if (Order.NONE != extension)
+        {
+            giveRecord(extension);
+        }
+        giveRecord(order.ref());
+    }
+}

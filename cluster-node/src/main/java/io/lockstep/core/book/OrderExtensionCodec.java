@@ -1,0 +1,73 @@
+package io.lockstep.core.book;
+
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.types.RequestId;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/** Reads and writes an order's extension record, which holds the rarely used fields. Stateless. */
+final class OrderExtensionCodec
+{
+    static final int ID_WORD_1 = 0;
+    static final int ID_WORD_2 = 8;
+    static final int ID_WORD_3 = 16;
+    static final int ID_WORD_4 = 24;
+    static final int EXPIRY_INDEX = 28;
+    static final int QUOTE_QUANTITY = 32;
+    static final int STOP_TICKS = 40;
+    static final int DISPLAY_LOTS = 48;
+    static final int HIDDEN_LOTS = 56;
+    static final int EXPIRE_TIME_NS = 64;
+    /** Start of the 16 bytes that {@link TrailingStops} uses. */
+    static final int TRAILING_STATE = 72;
+    static final int TRAILING_BPS = 88;
+
+    private OrderExtensionCodec()
+    {
+    }
+
+    static boolean isNeeded(final RequestId id)
+    {
+        return (id.word2() | id.word3() | id.word4()) != 0;
+    }
+
+    static boolean isNeeded(final OrderDraft draft)
+    {
+        return isNeeded(draft.clientOrderId) || NULL_VALUE != draft.quoteQuantity || NULL_VALUE != draft.stopTicks ||
+            NULL_VALUE != draft.displayLots || NULL_VALUE != draft.expireTimeNs || 0 != draft.trailingBps;
+    }
+
+    static RequestId getId(final OffHeapMemory memory, final long offset, final long word0, final RequestId id)
+    {
+        return id.set(
+            word0, memory.getLong(offset + ID_WORD_1), memory.getLong(offset + ID_WORD_2),
+            memory.getLong(offset + ID_WORD_3), memory.getInt(offset + ID_WORD_4));
+    }
+
+    static void put(
+        final OffHeapMemory memory,
+        final long offset,
+        final long quoteQuantity,
+        final long stopTicks,
+        final long displayLots,
+        final long expireTimeNs,
+        final int trailingBps)
+    {
+        memory.putInt(offset + EXPIRY_INDEX, ExpiryQueue.NOT_QUEUED);
+        memory.putLong(offset + QUOTE_QUANTITY, quoteQuantity);
+        memory.putLong(offset + STOP_TICKS, stopTicks);
+        memory.putLong(offset + DISPLAY_LOTS, displayLots);
+        memory.putLong(offset + HIDDEN_LOTS, 0);
+        memory.putLong(offset + EXPIRE_TIME_NS, expireTimeNs);
+        memory.putLong(offset + TRAILING_STATE, 0);
+        memory.putInt(offset + TRAILING_BPS, trailingBps);
+    }
+
+    static void putId(final OffHeapMemory memory, final long offset, final RequestId id)
+    {
+        memory.putLong(offset + ID_WORD_1, id.word1());
+        memory.putLong(offset + ID_WORD_2, id.word2());
+        memory.putLong(offset + ID_WORD_3, id.word3());
+        memory.putInt(offset + ID_WORD_4, id.word4());
+    }
+}

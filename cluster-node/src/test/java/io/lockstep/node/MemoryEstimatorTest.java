@@ -1,0 +1,164 @@
+package io.lockstep.node;
+
+import io.lockstep.core.CommandOutcome;
+import io.lockstep.core.ExchangeEvents;
+import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.instrument.Asset;
+import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.Code16;
+import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.SelfTradePrevention;
+import io.lockstep.core.types.Side;
+import io.lockstep.core.types.TimeInForce;
+import org.junit.jupiter.api.Test;
+
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import javax.management.JMException;
+import javax.management.ObjectName;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class MemoryEstimatorTest
+{
+    /** A part of the limits by a power of two: tables that double are as full as at the limits. */
+    private static final int ORDERS = 12_000_000 / 32;
+    private static final int ACCOUNTS = 4_000_000 / 32;
+    private static final int INSTRUMENTS = ORDERS / ACCOUNTS;
+    /** So far apart no two orders share a page of price levels. */
+    private static final long PRICE_STEP = 32;
+    private static final long GIGABYTE = 1L << 30;
+    private static final long SETTLED_BYTES = 100_000;
+    /** What a JVM with -Xmx1g and the serial collector says that it has. */
+    private static final long REPORTED_OF_1024_MEGABYTES = 989;
+
+    private final ExchangeStateMachine machine = new ExchangeStateMachine((ExchangeEvents)Proxy.newProxyInstance(
+        ExchangeEvents.class.getClassLoader(), new Class<?>[]{ExchangeEvents.class}, (proxy, method, args) -> null));
+
+    /** Of the objects alone. What the collector says is in use has gaps between them, of millions of bytes. */
+    private static long usedBytes() throws JMException
+    {
+        final String histogram = (String)ManagementFactory.getPlatformMBeanServer().invoke(
+            new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram",
+            new Object[]{new String[0]}, new String[]{String[].class.getName()});
+        final String[] total = histogram.substring(histogram.lastIndexOf("Total")).trim().split("\\s+");
+        return Long.parseLong(total[2]);
+    }
+
+    /** Waits until nothing goes any more of what earlier tests left. */
+    private static long settledBytes() throws JMException
+    {
+        long before;
+        long bytes = usedBytes();
+        do
+        {
+            before = bytes;
+            bytes = usedBytes();
+        }
+        while (before - bytes > SETTLED_BYTES);
+        return bytes;
+    }
+
+    @Test
+    void shouldSayNoLessThanTheStateTakes() throws JMException
+    {
+        final long heapBefore = settledBytes();
+        final long recordsBefore = machine.recordBytes();
+        fill();
+        final MemoryEstimator taken =
+            new MemoryEstimator(settledBytes() - heapBefore, machine.recordBytes() - recordsBefore);
+        assertEquals(ORDERS, machine.openOrderCount());
+        // The account that fees are paid into is one more.
+        final MemoryEstimator told = MemoryEstimator.of(ORDERS, 0, ACCOUNTS + 1, 2 * (ACCOUNTS + 1), ACCOUNTS);
+        System.out.println("takes " + taken + ", told " + told);
+        assertWithin(taken.heapBytes(), told.heapBytes());
+        assertWithin(taken.recordBytes(), told.recordBytes());
+    }
+
+    private static void assertWithin(final long taken, final long told)
+    {
+        assertTrue(taken <= told && told <= 2 * taken, "takes " + taken + " bytes, told " + told);
+    }
+
+    private void fill()
+    {
+        machine.advanceTime(1_700_000_000_000_000_000L);
+        accept(machine.genesis(1));
+        accept(machine.createAsset(new Asset(1, 0, Code16.of("BASE"))));
+        accept(machine.createAsset(new Asset(2, 0, Code16.of("QUOTE"))));
+        for (int instrumentId = 1; instrumentId <= INSTRUMENTS; instrumentId++)
+        {
+            accept(machine.createInstrument(new InstrumentDefinition(
+                instrumentId, Code16.of("PAIR" + instrumentId), 1, 2, 0, 0, 1, 1, 100_000_000L, 1, 1, 2_000_000, 0,
+                1_000_000_000_000_000L, Quantities.NULL_VALUE, 1000, 0, 0, 0, InstrumentStatus.TRADING)));
+        }
+        final MoneyCommand deposit = new MoneyCommand();
+        deposit.assetId = 1;
+        deposit.amount = 1_000;
+        deposit.requestTimeNs = machine.nowNs();
+        for (int i = 0; i < ACCOUNTS; i++)
+        {
+            deposit.accountId = 100 + i;
+            deposit.transferId.set("transfer-" + i);
+            accept(machine.createAccount(deposit.accountId, 0));
+            accept(machine.deposit(deposit));
+        }
+        for (int i = 0; i < ORDERS; i++)
+        {
+            accept(machine.placeOrder(sell(100 + i % ACCOUNTS, i)));
+        }
+    }
+
+    private PlaceOrder sell(final long accountId, final int number)
+    {
+        final PlaceOrder order = new PlaceOrder();
+        order.accountId = accountId;
+        order.instrumentId = 1 + number / ACCOUNTS;
+        order.clientOrderId.set("more-than-16-characters-" + number);
+        order.side = Side.SELL;
+        order.orderType = OrderType.LIMIT;
+        order.timeInForce = TimeInForce.GTC;
+        order.selfTradePrevention = SelfTradePrevention.NONE;
+        order.price = PRICE_STEP * (1 + number);
+        order.quantity = 1;
+        order.quoteQuantity = Quantities.NULL_VALUE;
+        order.stopPrice = Quantities.NULL_VALUE;
+        order.displayQuantity = Quantities.NULL_VALUE;
+        order.expireTimeNs = Quantities.NULL_VALUE;
+        order.requestTimeNs = machine.nowNs();
+        return order;
+    }
+
+    private static void accept(final CommandOutcome outcome)
+    {
+        assertEquals(RejectCode.NONE, outcome.code());
+    }
+
+    @Test
+    void shouldWarnWithTheHeapToSetWhenThereIsLess()
+    {
+        final MemoryEstimator most = MemoryEstimator.most();
+        final String warning = most.warnings(GIGABYTE, Long.MAX_VALUE).get(0);
+        assertTrue(warning.matches("heap of 1024 MB is less .* set -Xmx\\d{4,5}m on every node.*"), warning);
+        final long megabytes = Long.parseLong(warning.replaceAll(".*-Xmx(\\d+)m.*", "$1"));
+        assertEquals(
+            List.of(), most.warnings((megabytes << 20) * REPORTED_OF_1024_MEGABYTES / 1024, Long.MAX_VALUE));
+    }
+
+    @Test
+    void shouldWarnWhenTheMachineHasLessThanHeapAndRecordsMayNeed()
+    {
+        final MemoryEstimator most = MemoryEstimator.most();
+        final long neededBytes = (most.heapMegabytes() << 20) + most.recordBytes();
+        assertEquals(List.of(), most.warnings(Long.MAX_VALUE, neededBytes));
+        final List<String> warnings = most.warnings(Long.MAX_VALUE, neededBytes - (2 << 20));
+        assertTrue(warnings.get(0).startsWith("memory of "), warnings.toString());
+    }
+}

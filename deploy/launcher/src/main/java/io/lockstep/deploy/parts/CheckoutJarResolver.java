@@ -1,0 +1,144 @@
+package io.lockstep.deploy.parts;
+
+import io.lockstep.deploy.process.CommandFailure;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Resolves class paths in a built checkout: our jars from the target directories, libraries from the local Maven
+ * repository. Immutable.
+ */
+final class CheckoutJarResolver implements ClassPathResolver
+{
+    private static final String GROUP = "/io/lockstep/";
+
+    private final Path root;
+
+    CheckoutJarResolver(final Path root)
+    {
+        this.root = root;
+    }
+
+    @Override
+    public List<Path> ofServer(final String module)
+    {
+        return readClasspath(module);
+    }
+
+    @Override
+    public List<Path> ofProcess(final String module)
+    {
+        final Set<Path> jars = new LinkedHashSet<>();
+        jars.add(ownJar(module).orElseThrow(() -> notBuilt(module)));
+        for (final Path jar : readClasspath(module))
+        {
+            // If a module was built alone, its class path names the other Lockstep modules' jars in the local Maven
+            // repository. Those may be stale, so prefer the jars in the checkout.
+            jars.add(jar.toString().contains(GROUP) ? sibling(jar) : jar);
+        }
+        return List.copyOf(jars);
+    }
+
+    private Path sibling(final Path jar)
+    {
+        final String artifactId = jar.getParent().getParent().getFileName().toString();
+        return moduleNamed(artifactId).flatMap(this::ownJar).orElse(jar);
+    }
+
+    /** An artifact id equals the name of its module directory, which is at most two levels below the root. */
+    private Optional<String> moduleNamed(final String artifactId)
+    {
+        try (Stream<Path> folders = Files.list(root))
+        {
+            return Stream.concat(Stream.of(root), folders.sorted())
+                .map((folder) -> folder.resolve(artifactId))
+                .filter((module) -> Files.exists(module.resolve("pom.xml")))
+                .map((module) -> root.relativize(module).toString())
+                .findFirst();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private Optional<Path> ownJar(final String module)
+    {
+        final Path target = root.resolve(module).resolve("target");
+        final String artifactId = Path.of(module).getFileName().toString();
+        Path newest = null;
+        if (Files.isDirectory(target))
+        {
+            try (var jars = Files.newDirectoryStream(target, artifactId + "-[0-9]*.jar"))
+            {
+                for (final Path jar : jars)
+                {
+                    final boolean isMain = !jar.toString().matches(".*-(tests|sources|javadoc)\\.jar");
+                    if (isMain && (null == newest || 0 > lastModified(newest).compareTo(lastModified(jar))))
+                    {
+                        newest = jar;
+                    }
+                }
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
+        }
+        return Optional.ofNullable(newest);
+    }
+
+    private static FileTime lastModified(final Path jar)
+    {
+        try
+        {
+            return Files.getLastModifiedTime(jar);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private List<Path> readClasspath(final String module)
+    {
+        final Path file = root.resolve(module).resolve("target").resolve("classpath.txt");
+        if (!Files.exists(file))
+        {
+            throw notBuilt(module);
+        }
+        try
+        {
+            final List<Path> jars = new ArrayList<>();
+            for (final String entry : Files.readString(file).trim().split(File.pathSeparator))
+            {
+                if (!Files.exists(Path.of(entry)))
+                {
+                    throw new CommandFailure(entry + " is missing, but " + module + " needs it; rebuild with: mvn " +
+                        "package");
+                }
+                jars.add(Path.of(entry));
+            }
+            return jars;
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private static CommandFailure notBuilt(final String module)
+    {
+        return new CommandFailure(module + " is not built; start this program with deploy/lockstep, which builds it");
+    }
+}

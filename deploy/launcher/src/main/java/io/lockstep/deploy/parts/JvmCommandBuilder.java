@@ -1,0 +1,123 @@
+package io.lockstep.deploy.parts;
+
+import io.lockstep.deploy.instance.Instance;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Builds a JVM command line with the options common to an instance: exit on OutOfMemoryError, keep all files in the
+ * instance directory, and use a fixed locale. Not thread-safe.
+ */
+final class JvmCommandBuilder
+{
+    /** With this many cores or fewer, one JVM's C2 compiler starves the other processes for minutes. */
+    private static final int FEW_CORES = 4;
+
+    private final List<String> options = new ArrayList<>();
+    private final Path java;
+    private final Instance instance;
+    private CdsArchives archives;
+    private String archiveKind;
+    private boolean writesArchive;
+
+    JvmCommandBuilder(final Path java, final Instance instance, final String process)
+    {
+        this.java = java;
+        this.instance = instance;
+        options("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
+            "-Djava.net.preferIPv4Stack=true", "-Duser.language=en", "-Duser.country=US");
+        options("-Djava.io.tmpdir=" + instance.tmp(), "-XX:ErrorFile=" + instance.log(process + "-crash"));
+    }
+
+    static boolean hasFewCores()
+    {
+        return Runtime.getRuntime().availableProcessors() <= FEW_CORES;
+    }
+
+    JvmCommandBuilder options(final String... more)
+    {
+        options.addAll(Arrays.asList(more));
+        return this;
+    }
+
+    /**
+     * On few cores, uses C1 only. This suits processes that do little work per order, where C2 costs more in the first
+     * minutes than it saves. Other processes use {@link #lateCompiler}.
+     */
+    JvmCommandBuilder quickCompiler()
+    {
+        return !hasFewCores() ? this : options("-XX:TieredStopAtLevel=1");
+    }
+
+    /**
+     * On few cores, raises the C2 thresholds tenfold. C2 then skips start-up code (Cassandra starts with a third less
+     * CPU time) but still compiles the hot path. For processes that do much work per order.
+     */
+    JvmCommandBuilder lateCompiler()
+    {
+        return !hasFewCores() ? this : options(
+            "-XX:Tier4InvocationThreshold=50000", "-XX:Tier4MinInvocationThreshold=6000",
+            "-XX:Tier4CompileThreshold=150000", "-XX:Tier4BackEdgeThreshold=400000");
+    }
+
+    /**
+     * Like {@link #lateCompiler}, but also limits inlining, which dominates C2's compile time. This suits the bridge
+     * and Cassandra, whose large hot paths run as slow profiling code until C2 has compiled them.
+     */
+    JvmCommandBuilder frugalCompiler()
+    {
+        return !hasFewCores() ? this : lateCompiler().options(
+            "-XX:FreqInlineSize=70", "-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=800");
+    }
+
+    /**
+     * Starts the JVM from the CDS archive of an earlier process of the same kind.
+     *
+     * @param writes whether this process creates the archive if it is missing.
+     */
+    JvmCommandBuilder classesFrom(final CdsArchives from, final String kind, final boolean writes)
+    {
+        archives = from;
+        archiveKind = kind;
+        writesArchive = writes;
+        return this;
+    }
+
+    JvmCommandBuilder options(final Collection<String> more)
+    {
+        options.addAll(more);
+        return this;
+    }
+
+    List<String> main(final Collection<Path> classpath, final String mainClass, final String... arguments)
+    {
+        try
+        {
+            Files.createDirectories(instance.tmp());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        final List<String> command = new ArrayList<>();
+        command.add(java.toString());
+        command.addAll(options);
+        if (null != archives)
+        {
+            command.addAll(archives.options(archiveKind, java, classpath, writesArchive));
+        }
+        command.add("-cp");
+        command.add(classpath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        command.add(mainClass);
+        command.addAll(Arrays.asList(arguments));
+        return command;
+    }
+}

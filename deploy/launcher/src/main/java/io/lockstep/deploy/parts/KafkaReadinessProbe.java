@@ -1,0 +1,44 @@
+package io.lockstep.deploy.parts;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.StoreUser;
+import io.lockstep.deploy.process.Readiness;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+
+/** Probes a broker with a metadata request, because its port accepts connections before it can serve clients. */
+final class KafkaReadinessProbe implements Readiness
+{
+    private final Instance instance;
+    private final String host;
+    private final int port;
+
+    KafkaReadinessProbe(final Instance instance, final String host, final int port)
+    {
+        this.instance = instance;
+        this.host = host;
+        this.port = port;
+    }
+
+    @Override
+    public String reasonNotReady()
+    {
+        if (!TcpProbe.accepts(host, port))
+        {
+            return "port " + port + " is closed";
+        }
+        try (Admin admin = KafkaSecurity.admin(instance, host + ":" + port, StoreUser.OPERATOR))
+        {
+            return admin.describeCluster().nodes().get().isEmpty() ? "no broker is registered" : "";
+        }
+        catch (final ExecutionException ex)
+        {
+            return String.valueOf(ex.getCause().getMessage());
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            return "interrupted";
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.lockstep.deploy.parts;
+
+import io.lockstep.deploy.process.CommandFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Resolves class paths in an unpacked package. {@code classpath/} has one file per module, named after the module's
+ * directory, that lists one jar per line relative to the package root. Immutable.
+ */
+final class PackageJarResolver implements ClassPathResolver
+{
+    private static final String CLASSPATHS = "classpath";
+
+    private final Path root;
+
+    PackageJarResolver(final Path root)
+    {
+        this.root = root;
+    }
+
+    /** A package is recognised by the launcher's class path file. */
+    static boolean isAt(final Path folder)
+    {
+        return Files.exists(folder.resolve(CLASSPATHS).resolve("launcher"));
+    }
+
+    @Override
+    public List<Path> ofServer(final String module)
+    {
+        return ofProcess(module);
+    }
+
+    @Override
+    public List<Path> ofProcess(final String module)
+    {
+        final Path file = root.resolve(CLASSPATHS).resolve(Path.of(module).getFileName());
+        if (!Files.exists(file))
+        {
+            throw new CommandFailure(module + " is not in " + root + ". The tar.gz has every module except " +
+                "exchange-core, so bench core needs a source checkout");
+        }
+        try
+        {
+            final List<Path> jars = Files.readAllLines(file).stream().map(root::resolve).toList();
+            for (final Path jar : jars)
+            {
+                if (!Files.exists(jar))
+                {
+                    throw new CommandFailure(jar + " is missing, but " + module + " needs it; unpack the package " +
+                        "again");
+                }
+            }
+            return jars;
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}

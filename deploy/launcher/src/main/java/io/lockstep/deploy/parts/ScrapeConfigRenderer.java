@@ -1,0 +1,43 @@
+package io.lockstep.deploy.parts;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Renders the Prometheus scrape configuration of a local exchange. Stateless. */
+final class ScrapeConfigRenderer
+{
+    private ScrapeConfigRenderer()
+    {
+    }
+
+    /** Written at every start, whether or not Prometheus is installed. No Lockstep process reads it. */
+    static void write(final Instance instance, final Path monitoring)
+    {
+        TextFile.write(instance.config("prometheus.yml"), render(
+            instance.settings().ports(), monitoring.resolve("alerts.yml")));
+    }
+
+    static String render(final PortLayout ports, final Path rules)
+    {
+        final String nodes = IntStream.range(0, ports.nodes().size())
+            .mapToObj((node) -> target(ports.nodeHttp(node))).collect(Collectors.joining(", "));
+        return """
+            # prometheus --config.file=THIS_FILE --storage.tsdb.path=FOLDER
+            global: {scrape_interval: 5s, evaluation_interval: 5s}
+            rule_files: ['%s']
+            scrape_configs:
+            - {job_name: lockstep-node, static_configs: [{targets: [%s]}]}
+            - {job_name: lockstep-gateway, static_configs: [{targets: [%s]}]}
+            - {job_name: lockstep-bridge, static_configs: [{targets: [%s]}]}
+            """.formatted(
+            rules.toString().replace("'", "''"), nodes, target(ports.gateway()), target(ports.bridge()));
+    }
+
+    private static String target(final int port)
+    {
+        return "'127.0.0.1:" + port + "'";
+    }
+}

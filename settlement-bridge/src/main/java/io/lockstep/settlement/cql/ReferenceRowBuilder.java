@@ -1,0 +1,88 @@
+package io.lockstep.settlement.cql;
+
+import io.lockstep.sbe.common.AccountStatus;
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+
+/** Builds the rows of assets, instruments, accounts and fees. Single-threaded. */
+final class ReferenceRowBuilder
+{
+    private static final int INSTRUMENTS_OWN_GROUP = 0;
+    private static final int EVERYWHERE = 0;
+
+    private final RowBatch batch;
+
+    ReferenceRowBuilder(final RowBatch batch)
+    {
+        this.batch = batch;
+    }
+
+    void asset(final AssetCreatedDecoder asset)
+    {
+        batch.add(Table.ASSETS)
+            .set("asset_id", asset.assetId())
+            .set("code", asset.code())
+            .set("scale", asset.scale())
+            .set("event_seq", batch.eventSeq());
+    }
+
+    void instrument(final InstrumentCreatedDecoder instrument)
+    {
+        instrument(instrument.instrumentId())
+            .set("symbol", instrument.symbol())
+            .set("base_asset_id", instrument.baseAssetId())
+            .set("quote_asset_id", instrument.quoteAssetId())
+            .set("price_scale", (int)instrument.priceScale())
+            .set("quantity_scale", (int)instrument.quantityScale())
+            .set("tick_size", instrument.tickSize())
+            .set("lot_size", instrument.lotSize())
+            .set("min_quantity", instrument.minQuantity())
+            .set("max_quantity", instrument.maxQuantity())
+            .set("maker_fee_ppm", instrument.makerFeePpm())
+            .set("taker_fee_ppm", instrument.takerFeePpm())
+            .set("status", batch.word(instrument.instrumentStatus()));
+    }
+
+    void instrumentStatus(final InstrumentStatusChangedDecoder change)
+    {
+        instrument(change.instrumentId()).set("status", batch.word(change.instrumentStatus()));
+    }
+
+    void account(final AccountCreatedDecoder account)
+    {
+        account(account.accountId(), account.feeGroupId(), account.accountStatus()).set("created_at", batch.time());
+    }
+
+    void account(final AccountChangedDecoder account)
+    {
+        account(account.accountId(), account.feeGroupId(), account.accountStatus());
+    }
+
+    void fees(final FeesChangedDecoder fees)
+    {
+        final boolean isEverywhere = FeesChangedDecoder.instrumentIdNullValue() == fees.instrumentId();
+        final int instrumentId = isEverywhere ? EVERYWHERE : fees.instrumentId();
+        final Row row = INSTRUMENTS_OWN_GROUP == fees.feeGroupId() ? instrument(instrumentId) :
+            batch.mutable(Table.FEES, fees.feeGroupId(), instrumentId)
+                .set("fee_group_id", fees.feeGroupId())
+                .set("instrument_id", instrumentId);
+        row.set("maker_fee_ppm", fees.makerFeePpm()).set("taker_fee_ppm", fees.takerFeePpm());
+    }
+
+    private Row instrument(final int instrumentId)
+    {
+        return batch.mutable(Table.INSTRUMENTS, instrumentId, 0).set("instrument_id", instrumentId);
+    }
+
+    private Row account(final long accountId, final int feeGroupId, final AccountStatus status)
+    {
+        return batch.mutable(Table.ACCOUNTS, accountId, 0)
+            .set("user_id", accountId)
+            .set("fee_group_id", feeGroupId)
+            .set("status", batch.word(status));
+    }
+}

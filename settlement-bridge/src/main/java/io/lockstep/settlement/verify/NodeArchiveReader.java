@@ -1,0 +1,71 @@
+package io.lockstep.settlement.verify;
+
+import io.aeron.archive.client.AeronArchive;
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.client.PrincipalKey;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.settlement.source.ClusterEventSource;
+import io.lockstep.settlement.source.EventSource;
+import org.agrona.collections.LongArrayList;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Reads one node's recorded events from its Aeron archive. Single-threaded. */
+public final class NodeArchiveReader implements NodeEventSource
+{
+    private static final int MAX_RECORDINGS = 1024;
+    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final String endpoint;
+    private final String egressHost;
+    private final Path keyFile;
+    private final String aeronDir;
+
+    public NodeArchiveReader(final String endpoint, final String egressHost, final Path keyFile, final String aeronDir)
+    {
+        this.endpoint = endpoint;
+        this.egressHost = egressHost;
+        this.keyFile = keyFile;
+        this.aeronDir = aeronDir;
+    }
+
+    @Override
+    public long recordedPosition() throws TimeoutException
+    {
+        try (AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
+            .aeronDirectoryName(aeronDir)
+            .controlRequestChannel("aeron:udp?endpoint=" + endpoint)
+            .controlResponseChannel("aeron:udp?endpoint=" + egressHost + ":0")
+            .messageTimeoutNs(ANSWER_TIMEOUT_NS)
+            .credentialsSupplier(PrincipalKey.read(keyFile))))
+        {
+            final LongArrayList recordings = new LongArrayList();
+            archive.listRecordingsForUri(0, MAX_RECORDINGS, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
+                (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition,
+                    stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId,
+                    strippedChannel, originalChannel, sourceIdentity) -> recordings.addLong(recordingId));
+            long position = 0;
+            for (int i = 0; i < recordings.size(); i++)
+            {
+                position = Math.max(position, archive.getMaxRecordedPosition(recordings.getLong(i)));
+            }
+            return position;
+        }
+        catch (final io.aeron.exceptions.TimeoutException ex)
+        {
+            // Aeron's message describes its publication, which does not help an operator.
+            throw new TimeoutException("no response from " + endpoint + " for " +
+                TimeUnit.NANOSECONDS.toSeconds(ANSWER_TIMEOUT_NS) + " s");
+        }
+    }
+
+    @Override
+    public EventSource.Tail open(final Checkpoint checkpoint, final EventHandler handler)
+    {
+        return new ClusterEventSource(endpoint, egressHost, keyFile, aeronDir, () -> false)
+            .open(0, checkpoint, handler);
+    }
+}
