@@ -30,6 +30,7 @@ public record ProcessSpec(
     {
         final List<String> whole = new ArrayList<>(starter);
         whole.addAll(command);
-        return new ProcessSpec(name, List.copyOf(whole), workingDirectory, log, endpoint, readiness, retryForMs, prepare);
+        return new ProcessSpec(
+            name, List.copyOf(whole), workingDirectory, log, endpoint, readiness, retryForMs, prepare);
     }
 }
