@@ -67,7 +67,7 @@ public record NodeConfiguration(
     private static final Setting<Profile> PROFILE = KEYS.add("profile", Rule.choice(Profile.class), "durable",
         "durable fsyncs the log before acknowledging, so commands survive a power loss; fast does not fsync");
     private static final Setting<IdleMode> IDLE = KEYS.add("idle", Rule.choice(IdleMode.class), "backoff",
-        "idle strategy: backoff sleeps until there is work; park polls every millisecond; " +
+        "the idle strategy: backoff sleeps until there is work; park polls every millisecond; " +
         "yield and spin need a core per thread");
     private static final Setting<Long> GROUP_COMMIT = KEYS.add("group.commit.ms", Rule.number(0, 50, "ms"), "0",
         "with idle=backoff, the leader replicates and fsyncs overlapping commands once per interval, which saves " +

@@ -103,7 +103,7 @@ public final class GatewayConfiguration
         KEYS.add("read.timeout.ms", Rule.number(10, 60_000, "ms"), "2000",
         "how long a read waits for the read model to catch up");
     private static final Setting<Idle> IDLE = KEYS.add("idle", Rule.choice(Idle.class), "backoff",
-        "idle strategy of the cluster agent; backoff blocks until a request or a message arrives");
+        "the cluster agent's idle strategy; backoff blocks until a request or a message arrives");
     private static final Setting<Long> PARK_US =
         KEYS.add("idle.park.us", Rule.number(1, 10_000, "microseconds"), "1000", "sleep time of idle=park");
     private static final Setting<Path> AERON_DIR =
