@@ -7,7 +7,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.session.Request;
-import com.datastax.oss.driver.api.core.tracker.Conversation;
+import com.datastax.oss.driver.api.core.tracker.RequestTracker;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Counts the requests of the bridge's CQL sessions. The driver instantiates it from a system property, so the bridge
  * needs no hook. Thread-safe.
  */
-public final class StatementCounter implements Conversation
+public final class StatementCounter implements RequestTracker
 {
     /** The system property that registers a request tracker with the driver. */
     static final String PROPERTY = "datastax-java-driver.advanced.request-tracker.classes.0";
