@@ -1,7 +1,7 @@
 package io.lockstep.client;
 
 import io.aeron.security.CredentialsSupplier;
-import io.lockstep.settings.KeyFileEntry;
+import io.lockstep.settings.KeyLine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,10 +59,10 @@ public final class PrincipalKey implements CredentialsSupplier
      */
     public static PrincipalKey read(final Path keyFile)
     {
-        final KeyFileEntry line;
+        final KeyLine line;
         try
         {
-            line = KeyFileEntry.read(keyFile);
+            line = KeyLine.read(keyFile);
         }
         catch (final IOException ex)
         {

@@ -1,6 +1,6 @@
 package io.lockstep.tools;
 
-import io.lockstep.settings.KeyFileEntry;
+import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.SettingsException;
 
 import java.io.IOException;
@@ -28,7 +28,7 @@ public record ApiKey(String name, String secret)
     {
         try
         {
-            final KeyFileEntry line = KeyFileEntry.read(file);
+            final KeyLine line = KeyLine.read(file);
             return new ApiKey(line.name(), line.secret());
         }
         catch (final IOException ex)

@@ -98,12 +98,12 @@ public final class StoreCredentials
     }
 
     /** Returns the user and password, or null when none is configured. */
-    public KeyFileEntry login()
+    public KeyLine login()
     {
         final Path file = values.get(keys.keyFile);
         try
         {
-            return null == file ? null : KeyFileEntry.read(file);
+            return null == file ? null : KeyLine.read(file);
         }
         catch (final IOException ex)
         {

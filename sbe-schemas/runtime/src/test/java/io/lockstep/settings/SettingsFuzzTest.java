@@ -136,7 +136,7 @@ class SettingsFuzzTest
         {
             try
             {
-                return KeyFileEntry.read(Files.write(file, bytes));
+                return KeyLine.read(Files.write(file, bytes));
             }
             catch (final SettingsException ex)
             {
@@ -144,7 +144,7 @@ class SettingsFuzzTest
             }
         }, (bytes, result) ->
         {
-            if (result instanceof KeyFileEntry key)
+            if (result instanceof KeyLine key)
             {
                 accepted.incrementAndGet();
                 final String text = new String(bytes, TextFile.decode(FILE, bytes).charset());

@@ -8,7 +8,7 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
-import io.lockstep.settings.KeyFileEntry;
+import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.StoreCredentials;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
@@ -63,7 +63,7 @@ public final class CqlSessions
                 .withBoolean(DefaultDriverOption.REQUEST_WARN_IF_SET_KEYSPACE, false)
                 .build());
         final StoreCredentials access = configuration.cqlAccess();
-        final KeyFileEntry login = access.login();
+        final KeyLine login = access.login();
         if (null != login)
         {
             builder.withAuthCredentials(login.name(), login.secret());

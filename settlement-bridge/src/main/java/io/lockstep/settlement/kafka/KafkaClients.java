@@ -1,6 +1,6 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settings.KeyFileEntry;
+import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.StoreCredentials;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -66,7 +66,7 @@ public final class KafkaClients
     private static void secure(
         final Map<String, Object> settings, final StoreCredentials access, final String mechanism)
     {
-        final KeyFileEntry login = access.login();
+        final KeyLine login = access.login();
         settings.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
             (null == login ? "" : "SASL_") + (access.isEncrypted() ? "SSL" : "PLAINTEXT"));
         if (null != login)

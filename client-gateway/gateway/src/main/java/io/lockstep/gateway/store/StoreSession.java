@@ -10,7 +10,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.settings.KeyFileEntry;
+import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.StoreCredentials;
 import org.slf4j.Logger;
@@ -121,7 +121,7 @@ final class StoreSession implements AutoCloseable
                     .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
                     .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
                     .build());
-            final KeyFileEntry login = access.login();
+            final KeyLine login = access.login();
             if (null != login)
             {
                 builder.withAuthCredentials(login.name(), login.secret());

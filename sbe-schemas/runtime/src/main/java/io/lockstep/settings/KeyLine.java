@@ -8,14 +8,14 @@ import java.util.List;
  * The credentials in a key file, which has one line {@code name:secret}. Empty lines and lines that begin with
  * {@code #} are ignored.
  */
-public record KeyFileEntry(String name, String secret)
+public record KeyLine(String name, String secret)
 {
     /**
      * Reads a key file.
      *
      * @throws SettingsException unless the file has exactly one key; the message never contains the secret.
      */
-    public static KeyFileEntry read(final Path file) throws IOException
+    public static KeyLine read(final Path file) throws IOException
     {
         final List<TextFile.Line> lines = TextFile.read(file).content();
         if (1 != lines.size())
@@ -33,12 +33,12 @@ public record KeyFileEntry(String name, String secret)
         {
             throw new SettingsException(file + ": has a comment after the secret; put it on its own line");
         }
-        return new KeyFileEntry(ValueSanitizer.trimmed(line.substring(0, colon)), secret);
+        return new KeyLine(ValueSanitizer.trimmed(line.substring(0, colon)), secret);
     }
 
     @Override
     public String toString()
     {
-        return "KeyFileEntry{" + name + '}';
+        return "KeyLine{" + name + '}';
     }
 }

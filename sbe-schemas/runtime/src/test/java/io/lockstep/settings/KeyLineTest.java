@@ -15,14 +15,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class KeyFileEntryTest
+class KeyLineTest
 {
     @TempDir
     private Path directory;
 
-    private KeyFileEntry read(final byte[] bytes) throws IOException
+    private KeyLine read(final byte[] bytes) throws IOException
     {
-        return KeyFileEntry.read(Files.write(directory.resolve("key"), bytes));
+        return KeyLine.read(Files.write(directory.resolve("key"), bytes));
     }
 
     @ParameterizedTest
@@ -30,11 +30,11 @@ class KeyFileEntryTest
         "a:s+/=\n", "\uFEFFa:s+/=", "# B\u00FCro\r\n\r\na:s+/= \r\n", "\"a:s+/=\"", "a:'s+/='", " a : s+/=\u00A0"})
     void shouldReadTheKeyHoweverItWasSaved(final String text) throws IOException
     {
-        assertEquals(new KeyFileEntry("a", "s+/="), read(text.getBytes(StandardCharsets.UTF_8)));
-        assertEquals(new KeyFileEntry("a", "s+/="), read(text.getBytes(StandardCharsets.UTF_16LE)));
+        assertEquals(new KeyLine("a", "s+/="), read(text.getBytes(StandardCharsets.UTF_8)));
+        assertEquals(new KeyLine("a", "s+/="), read(text.getBytes(StandardCharsets.UTF_16LE)));
         if (!text.matches("(?s).*[\uFEFF\u00A0].*"))
         {
-            assertEquals(new KeyFileEntry("a", "s+/="), read(text.getBytes(StandardCharsets.ISO_8859_1)));
+            assertEquals(new KeyLine("a", "s+/="), read(text.getBytes(StandardCharsets.ISO_8859_1)));
         }
     }
 
@@ -52,6 +52,6 @@ class KeyFileEntryTest
     @Test
     void shouldNotPrintTheSecret()
     {
-        assertEquals("KeyFileEntry{a}", new KeyFileEntry("a", "s").toString());
+        assertEquals("KeyLine{a}", new KeyLine("a", "s").toString());
     }
 }
