@@ -73,7 +73,7 @@ class FailureDetectorTest
         assertEquals(configuration.members().get(1), ended.take());
         try (InputStream late = PeerHttpClient.open(configuration.members().get(1), "/lifeline"))
         {
-            assertEquals(FailureDetectorServer.RETIRED, late.read(), "for whoever was about to connect again");
+            assertEquals(FailureDetectorServer.RETIRED, late.read(), "a reconnecting peer must see it too");
         }
     }
 }

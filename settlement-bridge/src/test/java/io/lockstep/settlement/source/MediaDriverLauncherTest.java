@@ -45,7 +45,7 @@ class MediaDriverLauncherTest
         try (MediaDriver first = MediaDriverLauncher.launchUnlessRunning(aeronDir, own))
         {
             assertNotNull(first, "nothing ran there");
-            assertNull(MediaDriverLauncher.launchUnlessRunning(aeronDir, another), "somebody else's driver runs there");
+            assertNull(MediaDriverLauncher.launchUnlessRunning(aeronDir, another), "another driver runs there");
             try (MediaDriver second = MediaDriverLauncher.launchUnlessRunning(aeronDir, own))
             {
                 assertNotNull(second, "whoever owns the folder had started the first, and starts again");
