@@ -233,23 +233,46 @@ public final class TopicProvisioner
     }
 
     /**
-     * Checks the fencing settings of topics before they are written.
+     * Checks the fencing settings of topics before they are written. Any broker may answer, and one whose metadata lags
+     * still reports the value from before a correction. So only a lasting deviation halts the sink.
      *
      * @throws SinkHaltedException when a topic would accept a late record.
      */
     public void requireFence(final Collection<String> topics) throws Exception
     {
-        readSettings(topics).forEach((topic, config) -> FENCE_SETTINGS.forEach((setting) ->
+        final long deadlineNs = System.nanoTime() + VISIBLE_WITHIN_NS;
+        for (String gap = findFenceGap(topics); null != gap; gap = findFenceGap(topics))
         {
-            final String wanted = KafkaTopics.settings(topic, configuration).get(setting);
-            final String found = value(config, setting);
-            if (null != wanted && !wanted.equals(found))
+            if (System.nanoTime() - deadlineNs > 0)
             {
-                throw new SinkHaltedException("topic " + prefix + topic + " must have " + setting + "=" + wanted +
-                    ", or records could be written twice; " +
-                    (null == found ? "the broker ignores that setting: " + VERSIONS : "it has " + found));
+                throw new SinkHaltedException(gap);
             }
-        }));
+            TimeUnit.MILLISECONDS.sleep(VISIBLE_POLL_MS);
+        }
+    }
+
+    /** Describes the first fencing setting with a wrong value, or returns null. */
+    private String findFenceGap(final Collection<String> topics) throws Exception
+    {
+        for (final Map.Entry<String, Config> topic : readSettings(topics).entrySet())
+        {
+            for (final String setting : FENCE_SETTINGS)
+            {
+                final String wanted = KafkaTopics.settings(topic.getKey(), configuration).get(setting);
+                final String found = value(topic.getValue(), setting);
+                if (null != wanted && !wanted.equals(found))
+                {
+                    final String rule = "topic " + prefix + topic.getKey() + " must have " + setting + "=" + wanted +
+                        ", or records could be written twice; ";
+                    if (null == found)
+                    {
+                        throw new SinkHaltedException(rule + "the broker ignores that setting: " + VERSIONS);
+                    }
+                    return rule + "it has " + found;
+                }
+            }
+        }
+        return null;
     }
 
     private static String value(final Config config, final String setting)
