@@ -32,7 +32,7 @@ class TradeThroughStoresTest
         }
         try
         {
-            assertEquals(0, lockstep("up", "--free-ports"));
+            assertEquals(0, lockstep("up", "--free-ports", "--no-warm-up"));
             assertEquals(0, lockstep("smoke"));
             assertEquals(0, lockstep("verify"));
         }

@@ -76,8 +76,7 @@ final class ScratchTables
         final List<TableDefinition> tables = CqlSchema.tables(configuration);
         for (final TableDefinition table : tables)
         {
-            create(name(table.name()), table.statement().replace(
-                configuration.cqlKeyspace() + '.' + table.name() + " (", name(table.name()) + " ("));
+            create(name(table.name()), table.statementAs(name(table.name())));
         }
         changes.awaitOnEveryNode((node) -> changes.columns(node, keyspace).keySet()
             .containsAll(tables.stream().map((table) -> prefix + table.name()).toList()));

@@ -20,9 +20,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Binds rows to prepared statements, and groups the rows of a partition into one unlogged batch. A request costs the
@@ -50,6 +52,15 @@ final class RowStatementBinder
     /** Prepares the INSERT of every table. The tables must exist. */
     RowStatementBinder(final CqlSession session, final SettlementConfiguration configuration)
     {
+        this(session, configuration, configuration.cqlKeyspace(), EnumSet.allOf(Table.class));
+    }
+
+    RowStatementBinder(
+        final CqlSession session,
+        final SettlementConfiguration configuration,
+        final String keyspace,
+        final Set<Table> tables)
+    {
         maxPartitions = configuration.cqlBatchPartitions();
         for (final RecordKind kind : RecordKind.values())
         {
@@ -58,10 +69,10 @@ final class RowStatementBinder
                 retentionSeconds.put(kind, configuration.cqlRetentionSeconds(kind));
             }
         }
-        for (final Table table : Table.values())
+        for (final Table table : tables)
         {
             inserts.put(table, session.prepare(SimpleStatement.newInstance(table.insert(
-                configuration.cqlKeyspace(), retentionSeconds.containsKey(table.kind()))).setIdempotent(true)));
+                keyspace, retentionSeconds.containsKey(table.kind()))).setIdempotent(true)));
         }
     }
 

@@ -28,4 +28,10 @@ public record TableDefinition(String name, Map<String, String> types, String sta
         COLUMN.matcher(statement).results().forEach((column) -> types.put(column.group(1), column.group(2)));
         return new TableDefinition(name.group(1), types, statement);
     }
+
+    /** Returns the statement that creates a copy of the table under another qualified name. */
+    public String statementAs(final String qualifiedName)
+    {
+        return NAME.matcher(statement).replaceFirst("CREATE TABLE IF NOT EXISTS " + qualifiedName + " (");
+    }
 }

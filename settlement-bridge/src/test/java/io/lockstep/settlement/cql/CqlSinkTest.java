@@ -137,6 +137,26 @@ class CqlSinkTest
         }
     }
 
+    @Test
+    void shouldWarmUpWithoutLeavingOrChangingData() throws Exception
+    {
+        final SettlementConfiguration configuration = configuration("warm");
+        try (CqlSink sink = new CqlSink(configuration, status, "test");
+            CqlSession session = CqlSessions.open(configuration))
+        {
+            sink.open();
+            write(sink, 0, events.size());
+
+            assertEquals(2_400, new StoreWarmer(session, configuration).run(2_000));
+
+            assertNull(PagedRowReader.one(session, SimpleStatement.newInstance(
+                "SELECT * FROM system_schema.keyspaces WHERE keyspace_name = ?", StoreWarmer.KEYSPACE)));
+            assertThrows(IllegalArgumentException.class,
+                () -> new StoreWarmer(session, configuration(StoreWarmer.KEYSPACE)).run(1));
+        }
+        assertEquals(List.of(), broken(configuration));
+    }
+
     private static long progress(final SettlementConfiguration configuration, final String id)
     {
         try (CqlSession session = CqlSessions.open(configuration))

@@ -62,6 +62,11 @@ public final class UpCommand implements Callable<Integer>
             "the first event.")
     private boolean withoutStores;
 
+    @Option(names = "--no-warm-up",
+        description = "Do not warm up Cassandra's JIT, which takes 15 s and happens on four cores or fewer. Rows may " +
+            "then lag by half a minute if heavy load starts at once.")
+    private boolean withoutWarmUp;
+
     @Mixin
     private PortOptions ports;
 
@@ -79,6 +84,10 @@ public final class UpCommand implements Callable<Integer>
         final Instance instance = instanceOption.instance();
         final Progress progress = new Progress(System.out);
         final LocalExchange exchange = new LocalExchange(SourceTree.find(), instance, progress, new SbeGenesis());
+        if (!withoutWarmUp)
+        {
+            exchange.enableWarmUp();
+        }
         return InstanceLock.whileHeld(instance, () ->
         {
             exchange.setUp(wanted(instance, exchange));

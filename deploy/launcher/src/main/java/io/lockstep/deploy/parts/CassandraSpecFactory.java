@@ -87,6 +87,8 @@ public final class CassandraSpecFactory
                 "-Dcassandra.triggers_dir=" + data.resolve("triggers"),
                 "-Dlogback.configurationFile=" + logback.toUri(),
                 "-Dcassandra-foreground=yes",
+                // JMX is off, and registering each table's metrics would slow down the start.
+                "-Dorg.apache.cassandra.disable_mbean_registration=true",
                 // Cassandra's coarse timeout clock. By default a thread wakes every 2 ms to advance it.
                 "-Dcassandra.approximate_time_precision_ms=50",
                 "-Dcassandra.ring_delay_ms=0",

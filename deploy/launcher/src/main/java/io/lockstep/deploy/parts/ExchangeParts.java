@@ -26,11 +26,12 @@ public final class ExchangeParts
      */
     private static final String BENCH_HEAP = "3g";
     /**
-     * The nodes' {@code group.commit.ms} when they share few cores with the stores. At 1,000 orders/s it halves the
-     * nodes' CPU time, which leaves more for the stores.
+     * The nodes' {@code group.commit.ms} when they share few cores with the stores. At 1,000 orders/s it more than
+     * halves the nodes' CPU time, which leaves more for the stores.
      */
-    private static final int GROUP_COMMIT_MS = 5;
+    private static final int GROUP_COMMIT_MS = 10;
     private static final String LOOPBACK = "127.0.0.1";
+    static final String WARM_UP = "warm-up";
     static final int UNSAFE_WARNS_FROM_FEATURE = 24;
 
     static final String[] OPENS =
@@ -117,6 +118,13 @@ public final class ExchangeParts
         arguments.add(bridgeConfig().toString());
         return bridgeJava(System.getenv().getOrDefault("LOCKSTEP_VERIFY_HEAP", "4g")).main(
             classpath("settlement-bridge"), "io.lockstep.settlement.verify.Verify", arguments.toArray(String[]::new));
+    }
+
+    /** The command line that warms up Cassandra's JIT. It reads the configuration of a started bridge. */
+    List<String> storeWarmerCommand()
+    {
+        return java(WARM_UP).options("-Xms128m", "-Xmx256m").quickCompiler().main(
+            classpath("settlement-bridge"), "io.lockstep.settlement.cql.StoreWarmer", bridgeConfig().toString());
     }
 
     /** The command line of the load client: the instance's endpoints and key files, followed by {@code options}. */

@@ -13,6 +13,7 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class LocalExchange
     private final Supervisor supervisor;
     private final GenesisSender genesis;
     private boolean isStartingStores;
+    private boolean hasWarmUp;
     private String[] gatewayOptions = {};
     private IntFunction<List<String>> nodeStarter = (node) -> List.of();
 
@@ -64,6 +66,12 @@ public final class LocalExchange
     public void startNodesBy(final IntFunction<List<String>> starter)
     {
         nodeStarter = starter;
+    }
+
+    /** From now on, {@link #up} warms up a Cassandra that it starts, if the machine has few cores. */
+    public void enableWarmUp()
+    {
+        hasWarmUp = JvmCommandBuilder.hasFewCores();
     }
 
     /** Sets additional JVM options for later starts of the gateway. */
@@ -177,6 +185,10 @@ public final class LocalExchange
             stores.forEach(this::start);
             supervisor.awaitReady(market, Await.TIMEOUT_MS);
             supervisor.awaitReady(stores, Await.TIMEOUT_MS);
+            if (hasWarmUp && missing.contains(Instance.CASSANDRA) && !bridge.isEmpty())
+            {
+                warmUpCassandra();
+            }
             supervisor.awaitReady(bridge, Await.TIMEOUT_MS);
         }
         catch (final RuntimeException ex)
@@ -185,6 +197,17 @@ public final class LocalExchange
             throw ex;
         }
         return missing;
+    }
+
+    /** A failure only costs throughput in the first minute, so it does not fail the start. */
+    private void warmUpCassandra()
+    {
+        progress.say("cassandra warming up for 15 s; --no-warm-up skips this");
+        final Path log = instance.log(ExchangeParts.WARM_UP);
+        final ProcessBuilder warmer = new ProcessBuilder(new ExchangeParts(sources, instance).storeWarmerCommand())
+            .redirectErrorStream(true).redirectOutput(log.toFile());
+        final int exitCode = Foreground.run(ExchangeParts.WARM_UP, warmer, Await.TIMEOUT_MS);
+        progress.say(0 == exitCode ? "cassandra warmed up" : "cassandra stays cold; see " + log);
     }
 
     private void startTrading(final List<ProcessSpec> nodes, final List<ProcessSpec> gateway)
