@@ -77,6 +77,9 @@
     <test.excludedGroups>system,alerts</test.excludedGroups>
     <test.groups></test.groups>
     <test.jvmArgs></test.jvmArgs>
+    <!-- Many tests wait for a timeout or a process, so two JVMs share a module's test classes. -->
+    <test.forks>2</test.forks>
+    <test.jit></test.jit>
   </properties>
 
   <dependencyManagement>
@@ -189,9 +192,10 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dlockstep.fork=${surefire.forkNumber} ${test.jit} ${test.jvmArgs}</argLine>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <groups>${test.groups}</groups>
+            <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoTests>false</failIfNoTests>
             <systemPropertyVariables>

@@ -6,6 +6,11 @@
   <parent><groupId>io.lockstep</groupId><artifactId>deploy</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>launcher</artifactId>
   <name>Lockstep :: Deploy :: Launcher</name>
+  <properties>
+    <!-- Two JVMs could pick the same port range for their instances. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>market</artifactId></dependency>

@@ -7,6 +7,11 @@
   <artifactId>system-tests</artifactId>
   <name>Lockstep :: Deploy :: System tests</name>
   <description>Chaos and soak runs, which the launcher loads by class name; tests of the alert rules and the Helm chart</description>
+  <properties>
+    <!-- Two JVMs could pick the same port range for their instances. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <!-- First, so that tests use the launcher's logback.xml. -->
     <dependency><groupId>io.lockstep</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>

@@ -17,6 +17,9 @@ final class TestPorts
     private static final int FIRST = 20_000;
     private static final int LAST = 32_000;
     private static final int BLOCK = 10;
+    private static final int MAX_FORKS = 2;
+    /** Each test JVM draws from its own blocks, because it cannot see a stopped node of another. */
+    private static final int FORK = Integer.getInteger("lockstep.fork", 0);
     private static final Set<Integer> GIVEN_BASES = ConcurrentHashMap.newKeySet();
 
     private TestPorts()
@@ -28,8 +31,8 @@ final class TestPorts
     {
         while (true)
         {
-            final int base =
-                FIRST + BLOCK * ThreadLocalRandom.current().nextInt((LAST - FIRST) / BLOCK);
+            final int block = ThreadLocalRandom.current().nextInt((LAST - FIRST) / BLOCK / MAX_FORKS) * MAX_FORKS;
+            final int base = FIRST + BLOCK * (block + FORK % MAX_FORKS);
             // The nodes of an earlier test may be down for a while, and need theirs again.
             if (isFree(base) && GIVEN_BASES.add(base))
             {

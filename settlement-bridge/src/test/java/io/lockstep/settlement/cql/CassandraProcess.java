@@ -42,6 +42,7 @@ public final class CassandraProcess implements AutoCloseable
     private final Path directory;
     private final int port;
     private final int storagePort;
+    private final boolean isRestartable;
     private Process process;
 
     /**
@@ -56,6 +57,7 @@ public final class CassandraProcess implements AutoCloseable
     private CassandraProcess(final Path directory, final String commitLog) throws IOException
     {
         this.directory = directory.toAbsolutePath();
+        this.isRestartable = FORGETFUL.equals(commitLog);
         this.port = freePort();
         this.storagePort = freePort();
         Files.createDirectories(this.directory.resolve("triggers"));
@@ -77,15 +79,17 @@ public final class CassandraProcess implements AutoCloseable
             auto_snapshot: false
             commitlog_sync: periodic
             commitlog_segment_size: 8MiB
-            memtable_heap_space: 64MiB
+            memtable_allocation_type: unslabbed_heap_buffers
+            memtable_heap_space: 128MiB
             memtable_offheap_space: 64MiB
             networking_cache_size: 16MiB
             file_cache_enabled: false
             key_cache_size: 8MiB
             counter_cache_size: 0MiB
             row_cache_size: 0MiB
-            concurrent_reads: 8
-            concurrent_writes: 8
+            concurrent_reads: 2
+            concurrent_writes: 2
+            native_transport_max_threads: 4
             concurrent_compactors: 1
             """.formatted(storagePort, port) + commitLog);
         Files.writeString(this.directory.resolve("logback.xml"),
@@ -192,8 +196,8 @@ public final class CassandraProcess implements AutoCloseable
             // Where it may, Cassandra locks its whole heap into memory.
             command.addAll(List.of("setpriv", "--bounding-set=-ipc_lock", "--inh-caps=-ipc_lock"));
         }
-        command.addAll(List.of(javaHome().resolve("bin/java").toString(), "-Xms64m", "-Xmx512m", "-XX:+UseSerialGC",
-            "-Xss512k", "-XX:MaxDirectMemorySize=128m", "-javaagent:" + jamm,
+        command.addAll(List.of(javaHome().resolve("bin/java").toString(), "-Xms512m", "-Xmx1g", "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1", "-Xss512k", "-XX:MaxDirectMemorySize=128m", "-javaagent:" + jamm,
             "-Djdk.attach.allowAttachSelf=true", "-Dio.netty.tryReflectionSetAccessible=true",
             "-Dcassandra.config=" + directory.resolve("cassandra.yaml").toUri(),
             "-Dcassandra.storagedir=" + directory,
@@ -201,6 +205,10 @@ public final class CassandraProcess implements AutoCloseable
             "-Dlogback.configurationFile=" + directory.resolve("logback.xml").toUri(),
             "-Dcassandra-foreground=yes", "-Dcassandra.ring_delay_ms=0",
             "-Dcassandra.skip_wait_for_gossip_to_settle=0", "-Dcassandra.superuser_setup_delay_ms=0"));
+        // Tests create hundreds of tables. For each, Cassandra would register MBeans, and flush and fsync its schema.
+        command.addAll(List.of("-Dorg.apache.cassandra.disable_mbean_registration=true", "-Dcassandra.skip_sync=true",
+            "-Dcassandra.test.flush_local_schema_changes=" + isRestartable,
+            "-Dcassandra.unsafesystem=" + !isRestartable, "-Dcassandra.auth_bcrypt_gensalt_log2_rounds=4"));
         for (final String name : EXPORTS.split(" "))
         {
             command.addAll(List.of("--add-exports", name + "=ALL-UNNAMED"));
