@@ -4,6 +4,9 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -38,6 +42,21 @@ public final class HttpServer implements AutoCloseable
 
     private final EventLoopGroup group;
     private final List<Channel> servers;
+    private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
+
+    /** Records each connection that a listening socket accepts, until it closes. */
+    @ChannelHandler.Sharable
+    private final class ConnectionRecorder extends ChannelInboundHandlerAdapter
+    {
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object accepted)
+        {
+            final Channel connection = (Channel)accepted;
+            context.fireChannelRead(connection);
+            connections.add(connection);
+            connection.closeFuture().addListener((closed) -> connections.remove(connection));
+        }
+    }
 
     /** Starts a server without protocol upgrades or a limit per address. */
     public HttpServer(
@@ -86,6 +105,7 @@ public final class HttpServer implements AutoCloseable
                     .childOption(ChannelOption.RECVBUF_ALLOCATOR,
                         new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
                             .maxMessagesPerRead(1))
+                    .handler(new ConnectionRecorder())
                     .childHandler(new ConnectionInitializer(limits, dispatcher, tls, upgrade)),
                 addresses, port);
         }
@@ -182,6 +202,9 @@ public final class HttpServer implements AutoCloseable
         // Netty's shutdown closes connections before it runs queued tasks, so drain the queued responses first.
         group.forEach((eventLoop) ->
             eventLoop.submit(servers::size).awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS));
+        // Without a quiet period, an event loop that is awake can terminate and leave its connections open.
+        connections.forEach((connection) ->
+            connection.eventLoop().execute(() -> connection.unsafe().close(connection.newPromise())));
         group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
             .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }

@@ -153,6 +153,27 @@ public class ProtocolTest
         }
     }
 
+    /** Whether an event loop terminates before it closes its connections is a race, so the test repeats. */
+    @Test
+    void shouldCloseEveryConnectionWithTheServer() throws IOException
+    {
+        for (int i = 0; i < 300; i++)
+        {
+            final HttpServer server = server("127.0.0.1", 0);
+            try (Socket socket = new Socket("127.0.0.1", server.port()))
+            {
+                try (server)
+                {
+                    socket.setSoTimeout(30_000);
+                    socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                    assertEquals('H', socket.getInputStream().read());
+                }
+                final byte[] untilClosed = socket.getInputStream().readAllBytes();
+                assertTrue(new String(untilClosed, StandardCharsets.US_ASCII).endsWith("here"));
+            }
+        }
+    }
+
     private static HttpServer server(final String hosts, final int port)
     {
         final Router router = new Router();
