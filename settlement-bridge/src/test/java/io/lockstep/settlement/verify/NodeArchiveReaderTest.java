@@ -118,7 +118,7 @@ class NodeArchiveReaderTest
             assertEquals(0, node.recordedPosition());
             for (final SettlementEvent event : events)
             {
-                await().atMost(20, TimeUnit.SECONDS)
+                await().atMost(20, TimeUnit.SECONDS).pollDelay(0, TimeUnit.SECONDS)
                     .until(() -> publication.offer(event.buffer(), 0, event.bytes().length) > 0);
             }
             final long end = events.get(events.size() - 1).position();
