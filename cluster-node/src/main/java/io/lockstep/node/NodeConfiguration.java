@@ -104,7 +104,8 @@ public record NodeConfiguration(
     /**
      * Settings that concern the other nodes.
      *
-     * @param required the number of peers that must be running before this node's process joins, see {@link StartGate}.
+     * @param required the number of peers that must be running before this node's process joins, see
+     *     {@link ElectionJoinGate}.
      * @param leaderTimeout the leader heartbeat timeout, after which an election starts.
      */
     public record Peers(int required, Duration leaderTimeout)

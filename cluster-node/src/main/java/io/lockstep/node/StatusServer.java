@@ -75,7 +75,8 @@ final class StatusServer implements AutoCloseable
         server.createContext("/chain", this::onChain);
         server.createContext("/terms", (exchange) ->
             respond(exchange, OK, "text/plain", PeerHttpClient.text(UncommittedLogTruncator.terms(clusterDir))));
-        server.createContext(StartGate.PAGE, (exchange) -> respond(exchange, OK, "text/plain", standing() + "\n"));
+        server.createContext(ElectionJoinGate.PAGE, (exchange) ->
+            respond(exchange, OK, "text/plain", standing() + "\n"));
         server.createContext("/lifeline", lifelines::add);
         server.createContext("/metrics", this::onMetrics);
         server.start();
@@ -103,9 +104,9 @@ final class StatusServer implements AutoCloseable
     {
         if (isClosed || !counters.hasTakenPart())
         {
-            return StartGate.STARTS;
+            return ElectionJoinGate.STARTS;
         }
-        return Cluster.Role.LEADER == counters.role() ? StartGate.LEADS : StartGate.RUNS;
+        return Cluster.Role.LEADER == counters.role() ? ElectionJoinGate.LEADS : ElectionJoinGate.RUNS;
     }
 
     private void onReady(final HttpExchange exchange) throws IOException

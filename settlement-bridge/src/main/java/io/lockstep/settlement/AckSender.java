@@ -33,7 +33,7 @@ final class AckSender extends StoppableLoop
     private final SettlementConfiguration configuration;
     private final List<SinkStatus> sinks;
     private final JournalingAgent tail;
-    private final AckAgeTracker age = new AckAgeTracker();
+    private final SettlementAckAgeTracker age = new SettlementAckAgeTracker();
     private String lastReason = "";
     private volatile boolean connected;
     private volatile long ackedEventSeq;

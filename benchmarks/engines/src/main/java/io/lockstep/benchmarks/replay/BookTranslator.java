@@ -31,7 +31,7 @@ final class BookTranslator extends NoEvents
     private static final int MODIFY_REJECT = 5;
 
     private final BookMessages messages;
-    private final BookMarket market;
+    private final BookReplayMarket market;
     private final BookOutputFormatter lines = new BookOutputFormatter();
     private final PreparedCommands prepared = new PreparedCommands();
     private final ExchangeStateMachine machine = new ExchangeStateMachine(this);
@@ -49,7 +49,7 @@ final class BookTranslator extends NoEvents
     BookTranslator(final BookMessages messages)
     {
         this.messages = messages;
-        market = new BookMarket(messages);
+        market = new BookReplayMarket(messages);
     }
 
     /**
@@ -119,7 +119,7 @@ final class BookTranslator extends NoEvents
     private void checkUnknown(final long theirId)
     {
         if (unknownOrders.isUnknown(
-            market.accountId(theirId), closedIdByTheirs.get(theirId), BookMarket.INSTRUMENT_ID))
+            market.accountId(theirId), closedIdByTheirs.get(theirId), BookReplayMarket.INSTRUMENT_ID))
         {
             rejectCode = RejectCode.NONE;
         }
@@ -142,7 +142,7 @@ final class BookTranslator extends NoEvents
         prepared.apply(
             prepared.add(kind, market.accountId(messages.orderId(message)), ourId, messages.price(message),
                 messages.quantity(message), NULL_VALUE, PreparedCommands.codes(side, OrderType.LIMIT, timeInForce),
-                BookMarket.INSTRUMENT_ID),
+                BookReplayMarket.INSTRUMENT_ID),
             machine);
     }
 
@@ -236,7 +236,7 @@ final class BookTranslator extends NoEvents
         return rejection;
     }
 
-    BookMarket market()
+    BookReplayMarket market()
     {
         return market;
     }

@@ -15,7 +15,7 @@ interface ReplayMarket
         final ByteBuffer buffer = StreamFiles.map(streamFile);
         return CommandStream.MAGIC == buffer.getLong(0) ?
             new StreamSymbolMapper(new CommandStream(streamFile, buffer)) :
-            new BookMarket(new BookMessages(streamFile, buffer));
+            new BookReplayMarket(new BookMessages(streamFile, buffer));
     }
 
     /** Initialises a new state machine with the assets and instruments. */

@@ -5,7 +5,7 @@ import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.ReplaceRequest;
 import io.lockstep.client.RequestKey;
-import io.lockstep.gateway.model.CancelCollector;
+import io.lockstep.gateway.model.MassCancelCollector;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -263,11 +263,11 @@ public sealed interface ClusterCommand
      * @param collector receives the cancelled orders. It is complete when the outcome arrives, unless the read model
      *     has stalled.
      */
-    record MassCancel(long accountId, int instrumentId, CancelCollector collector) implements ClusterCommand
+    record MassCancel(long accountId, int instrumentId, MassCancelCollector collector) implements ClusterCommand
     {
         public MassCancel(final long accountId, final int instrumentId)
         {
-            this(accountId, instrumentId, new CancelCollector());
+            this(accountId, instrumentId, new MassCancelCollector());
         }
 
         @Override

@@ -26,7 +26,7 @@ final class ModelState
     /** In creation order. Accounts are never removed. */
     final List<AccountView> accounts = new ArrayList<>();
     /** The collectors of the mass cancels in progress, by account id. */
-    final Long2ObjectHashMap<List<CancelCollector>> cancelCollectors = new Long2ObjectHashMap<>();
+    final Long2ObjectHashMap<List<MassCancelCollector>> cancelCollectors = new Long2ObjectHashMap<>();
     ModelListener listener = ModelListener.NONE;
     ReferenceData referenceData = ReferenceData.EMPTY;
     /** The open orders that a {@link ModelWriter} has yet to write; null while there are none. */

@@ -164,7 +164,7 @@ final class OrderStore implements OrderListener
         {
             state.listener.onOrderList(done);
         }
-        final List<CancelCollector> collectors = state.cancelCollectors.get(order.accountId());
+        final List<MassCancelCollector> collectors = state.cancelCollectors.get(order.accountId());
         if (null != collectors)
         {
             collectors.forEach((collector) -> collector.onClosed(order, done));

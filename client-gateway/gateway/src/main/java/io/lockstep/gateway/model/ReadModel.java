@@ -45,14 +45,14 @@ public final class ReadModel
     }
 
     /** Passes the orders that an account cancels to a collector, until {@link #detach}. */
-    public void attach(final long accountId, final CancelCollector collector)
+    public void attach(final long accountId, final MassCancelCollector collector)
     {
         state.cancelCollectors.computeIfAbsent(accountId, (key) -> new ArrayList<>()).add(collector);
     }
 
-    public void detach(final long accountId, final CancelCollector collector)
+    public void detach(final long accountId, final MassCancelCollector collector)
     {
-        final List<CancelCollector> collectors = state.cancelCollectors.get(accountId);
+        final List<MassCancelCollector> collectors = state.cancelCollectors.get(accountId);
         if (null != collectors && collectors.remove(collector) && collectors.isEmpty())
         {
             state.cancelCollectors.remove(accountId);

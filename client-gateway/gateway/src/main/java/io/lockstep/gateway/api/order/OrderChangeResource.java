@@ -21,7 +21,7 @@ import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.CancelCollector;
+import io.lockstep.gateway.model.MassCancelCollector;
 import io.lockstep.gateway.model.OrderAmendment;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
@@ -401,7 +401,7 @@ public final class OrderChangeResource
     }
 
     private CompletableFuture<CancelledOrders> cancelledOrders(
-        final HttpCall call, final CancelCollector collector, final Outcome outcome)
+        final HttpCall call, final MassCancelCollector collector, final Outcome outcome)
     {
         final List<OrderState> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
         return orders.size() == outcome.affectedOrders() || collector.isFull() ?

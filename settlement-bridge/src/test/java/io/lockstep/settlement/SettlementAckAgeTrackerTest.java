@@ -4,9 +4,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-class AckAgeTrackerTest
+class SettlementAckAgeTrackerTest
 {
-    private final AckAgeTracker age = new AckAgeTracker();
+    private final SettlementAckAgeTracker age = new SettlementAckAgeTracker();
 
     @Test
     void shouldTellTheAgeOfWhatWasAcknowledged()
@@ -15,9 +15,9 @@ class AckAgeTrackerTest
         age.received(20, 2_000);
         age.received(20, 2_000);
         age.received(30, 3_000);
-        assertEquals(AckAgeTracker.UNKNOWN, age.ageMs(9_000), "nothing was acknowledged");
+        assertEquals(SettlementAckAgeTracker.UNKNOWN, age.ageMs(9_000), "nothing was acknowledged");
         age.acknowledged(9);
-        assertEquals(AckAgeTracker.UNKNOWN, age.ageMs(9_000), "it came before the first time that is known");
+        assertEquals(SettlementAckAgeTracker.UNKNOWN, age.ageMs(9_000), "it came before the first time that is known");
         age.acknowledged(20);
         assertEquals(7_000, age.ageMs(9_000));
         age.acknowledged(29);

@@ -14,7 +14,7 @@ import java.util.Map;
  * Collects the orders of a mass cancel while the read model applies it, because the history may evict them before
  * they are reported. Closed orders and done lists never change, so the result can be read on any thread.
  */
-public final class CancelCollector
+public final class MassCancelCollector
 {
     /** Bounds the response to about 40 MB. */
     public static final int MAX_ORDERS = 100_000;

@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Runs the start gate against stub peers that only serve status pages. */
 @Tag("system")
 @Timeout(60)
-class StartGateTest
+class ElectionJoinGateTest
 {
     private static final int NODES = 3;
     private static final int LOOKS = 6;
@@ -64,7 +64,8 @@ class StartGateTest
     private CompletableFuture<Boolean> start(final NodeConfiguration configuration, final long timeoutNs)
     {
         return CompletableFuture.supplyAsync(() ->
-            StartGate.pass(configuration, timeoutNs, isStopping::get), (task) -> new Thread(task, "gate").start());
+            ElectionJoinGate.pass(configuration, timeoutNs, isStopping::get),
+            (task) -> new Thread(task, "gate").start());
     }
 
     private static void giveLog(final NodeConfiguration configuration) throws IOException
@@ -76,7 +77,7 @@ class StartGateTest
     /** In place of a node somebody who says how far it is, and counts how often that was asked. */
     private AtomicInteger serve(final NodeConfiguration.Member member, final String standing) throws IOException
     {
-        return serve(member, StartGate.PAGE, standing);
+        return serve(member, ElectionJoinGate.PAGE, standing);
     }
 
     private AtomicInteger serve(
@@ -123,7 +124,7 @@ class StartGateTest
         "4, runs runs leads -,       false"})
     void shouldOpenWhenOneLeadsOrNoneCan(final int required, final String standings, final boolean isOpen)
     {
-        assertEquals(isOpen, StartGate.isOpen(required, standings(standings)));
+        assertEquals(isOpen, ElectionJoinGate.isOpen(required, standings(standings)));
     }
 
     @ParameterizedTest
@@ -137,7 +138,7 @@ class StartGateTest
         "runs starts - -, true"})
     void shouldKnowWhetherAMajorityRunsWithThisNode(final String standings, final boolean isMajority)
     {
-        assertEquals(isMajority, StartGate.isMajority(standings(standings)));
+        assertEquals(isMajority, ElectionJoinGate.isMajority(standings(standings)));
     }
 
     /** Two of three run, and the third is lost. */
@@ -148,7 +149,7 @@ class StartGateTest
         {
             final NodeConfiguration configuration = configuration(cluster, 0);
             giveLog(configuration);
-            final AtomicInteger asked = serve(configuration.members().get(1), StartGate.RUNS);
+            final AtomicInteger asked = serve(configuration.members().get(1), ElectionJoinGate.RUNS);
             final CompletableFuture<Boolean> patient = start(configuration, Long.MAX_VALUE);
             Await.until("the node has looked again and again", () -> asked.get() >= LOOKS);
             assertFalse(patient.isDone(), "the third may come yet");
@@ -167,7 +168,7 @@ class StartGateTest
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
             final NodeConfiguration configuration = configuration(cluster, 0);
-            final AtomicInteger asked = serve(configuration.members().get(1), StartGate.RUNS);
+            final AtomicInteger asked = serve(configuration.members().get(1), ElectionJoinGate.RUNS);
             final CompletableFuture<Boolean> gate = start(configuration, 0);
             Await.until("the node has looked again and again", () -> asked.get() >= LOOKS);
             assertFalse(gate.isDone());
@@ -194,8 +195,8 @@ class StartGateTest
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
             final NodeConfiguration configuration = configuration(cluster, 0);
-            serve(configuration.self(), StartGate.STARTS);
-            assertThrows(UncheckedIOException.class, () -> StartGate.pass(configuration, 0, isStopping::get));
+            serve(configuration.self(), ElectionJoinGate.STARTS);
+            assertThrows(UncheckedIOException.class, () -> ElectionJoinGate.pass(configuration, 0, isStopping::get));
         }
     }
 
@@ -206,7 +207,7 @@ class StartGateTest
         {
             final CompletableFuture<Boolean> first = start(configuration(cluster, 0));
             final CompletableFuture<Boolean> second = start(configuration(cluster, 1));
-            final AtomicInteger asked = serve(configuration(cluster, 2).self(), StartGate.STARTS);
+            final AtomicInteger asked = serve(configuration(cluster, 2).self(), ElectionJoinGate.STARTS);
             // The other one may see too few: the port of a node is closed for a moment when it leaves its gate.
             assertEquals(true, CompletableFuture.anyOf(first, second).get(), "one of them sees the other at its gate");
             assertTrue(asked.get() > 0);
@@ -219,14 +220,14 @@ class StartGateTest
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
             final NodeConfiguration configuration = configuration(cluster, 0);
-            final AtomicInteger asked = serve(configuration.members().get(1), StartGate.RUNS);
-            serve(configuration.members().get(2), StartGate.RUNS);
+            final AtomicInteger asked = serve(configuration.members().get(1), ElectionJoinGate.RUNS);
+            serve(configuration.members().get(2), ElectionJoinGate.RUNS);
             final CompletableFuture<Boolean> gate = start(configuration);
             Await.until("the node has looked again and again", () -> asked.get() >= LOOKS);
             assertFalse(gate.isDone(), "the others elect");
 
             others.remove(1).stop(0);
-            serve(configuration.members().get(2), StartGate.LEADS);
+            serve(configuration.members().get(2), ElectionJoinGate.LEADS);
             assertTrue(gate.get());
         }
     }

@@ -16,7 +16,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * for all their orders. If the sum of these funds would overflow a long, there is only one account, which gets the
  * maximum amount.
  */
-final class BookMarket implements ReplayMarket
+final class BookReplayMarket implements ReplayMarket
 {
     static final int INSTRUMENT_ID = 1;
 
@@ -29,7 +29,7 @@ final class BookMarket implements ReplayMarket
     private final long[] baseNeeds = new long[MANY_ACCOUNTS];
     private int accountCount = MANY_ACCOUNTS;
 
-    BookMarket(final BookMessages messages)
+    BookReplayMarket(final BookMessages messages)
     {
         try
         {

@@ -7,7 +7,7 @@ import java.util.Deque;
  * Tracks the age of the last event that was acknowledged to the nodes. An ack follows its event by up to half a minute,
  * so event timestamps are sampled and kept until the ack is sent. One thread writes; any thread may read.
  */
-final class AckAgeTracker
+final class SettlementAckAgeTracker
 {
     static final long UNKNOWN = -1;
     /** One hour of samples at one per second. */

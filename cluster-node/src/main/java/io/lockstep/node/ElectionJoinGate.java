@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
  * their own, because a machine is lost or two peers are partitioned. The timeout is long enough for any election among
  * the peers to finish.
  */
-final class StartGate
+final class ElectionJoinGate
 {
     /** The HTTP path at which each node reports one of the following states. */
     static final String PAGE = "/standing";
@@ -40,7 +40,7 @@ final class StartGate
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
 
-    private StartGate()
+    private ElectionJoinGate()
     {
     }
 
@@ -120,7 +120,7 @@ final class StartGate
     private static List<String> standings(final NodeConfiguration configuration)
     {
         return configuration.members().stream().filter((member) -> member != configuration.self())
-            .map(StartGate::standing).toList();
+            .map(ElectionJoinGate::standing).toList();
     }
 
     private static String standing(final NodeConfiguration.Member member)
