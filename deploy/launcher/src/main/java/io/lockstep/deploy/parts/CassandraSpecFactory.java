@@ -39,8 +39,10 @@ public final class CassandraSpecFactory
     private static final int LEAST_THREADS = 2;
     private static final int TIMER_SLACK_NS = 500_000;
     private static final int COMPACTION_MIB_PER_S = 16;
-    /** Compaction never reaches the larger limit on few cores, and would take a whole core from the writes. */
-    private static final int SMALL_COMPACTION_MIB_PER_S = 3;
+    /**
+     * Each MiB/s of compaction costs about 15 % of a core, which the writes then lack. 1,000 orders/s flush 0.4 MiB/s.
+     */
+    private static final int SMALL_COMPACTION_MIB_PER_S = 1;
 
     private final SourceTree sources;
     private final Instance instance;

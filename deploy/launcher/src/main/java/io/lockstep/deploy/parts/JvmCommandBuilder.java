@@ -58,24 +58,30 @@ final class JvmCommandBuilder
     }
 
     /**
-     * On few cores, raises the C2 thresholds tenfold. C2 then skips start-up code (Cassandra starts with a third less
-     * CPU time) but still compiles the hot path. For processes that do much work per order.
+     * On few cores, raises the C2 thresholds tenfold. C2 then skips start-up code but still compiles the hot path. For
+     * processes that do much work per order.
      */
     JvmCommandBuilder lateCompiler()
     {
-        return !hasFewCores() ? this : options(
-            "-XX:Tier4InvocationThreshold=50000", "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000", "-XX:Tier4BackEdgeThreshold=400000");
+        return !hasFewCores() ? this : raiseC2Thresholds(10);
     }
 
     /**
-     * Like {@link #lateCompiler}, but also limits inlining, which dominates C2's compile time. This suits the bridge
-     * and Cassandra, whose large hot paths run as slow profiling code until C2 has compiled them.
+     * On few cores, triples the C2 thresholds and limits inlining, which dominates C2's compile time. This suits the
+     * bridge and Cassandra, whose large hot paths run as slow profiling code until C2 has compiled them.
      */
     JvmCommandBuilder frugalCompiler()
     {
-        return !hasFewCores() ? this : lateCompiler().options(
+        return !hasFewCores() ? this : raiseC2Thresholds(3).options(
             "-XX:FreqInlineSize=70", "-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=800");
+    }
+
+    /** Multiplies HotSpot's default thresholds. */
+    private JvmCommandBuilder raiseC2Thresholds(final int factor)
+    {
+        return options(
+            "-XX:Tier4InvocationThreshold=" + 5_000 * factor, "-XX:Tier4MinInvocationThreshold=" + 600 * factor,
+            "-XX:Tier4CompileThreshold=" + 15_000 * factor, "-XX:Tier4BackEdgeThreshold=" + 40_000 * factor);
     }
 
     /**
