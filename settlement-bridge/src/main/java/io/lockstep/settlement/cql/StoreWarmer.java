@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Warms up the JIT of a Cassandra node that has just started. It writes and reads synthetic rows in a scratch keyspace,
- * and then drops that keyspace. A cold node writes at half its rate, and under load its compiler gets little CPU time.
+ * and then drops that keyspace. A cold node writes slowly, and under load its compiler gets little CPU time.
  * Single-threaded.
  */
 public final class StoreWarmer
@@ -24,7 +24,7 @@ public final class StoreWarmer
     /** The name is fixed, so that no configuration can direct the DROP at real data. */
     static final String KEYSPACE = "lockstep_warm_up";
 
-    /** One table of each shape that trading writes. Creating a table costs as much as a thousand rows. */
+    /** One table of each shape that trading writes. Each further table would lengthen the start. */
     private static final Set<Table> TABLES = EnumSet.of(Table.SETTLED_TRADES, Table.BALANCES, Table.ORDER_HISTORY,
         Table.BALANCE_LEDGER, Table.ORDERS_BY_CLIENT_ID, Table.ACCOUNT_STATISTICS);
     private static final int ROWS_PER_TABLE_AND_ROUND = 200;
