@@ -32,7 +32,7 @@ public final class LoadOptions
     /** The sending thread's idle strategy. */
     enum Idle
     {
-        /** Parks for 250 µs at a time. That leaves the core to other processes, but adds to the measured latency. */
+        /** Parks between polls. That leaves the core to other processes, but adds to the measured latency. */
         park,
         /** Yields between polls. */
         yield,
@@ -44,6 +44,8 @@ public final class LoadOptions
     private static final int HTTP_ACCOUNTS = 100;
     private static final int MAX_IN_FLIGHT = 65_536;
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
+    /** With {@code --rows} the stores need the processor, and the latencies of interest are tens of milliseconds. */
+    private static final long ROWS_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     @Option(names = "--transport", defaultValue = "sbe", paramLabel = "sbe|http|ws",
         description = "Protocol for the orders (default: ${DEFAULT-VALUE}).")
@@ -323,7 +325,7 @@ public final class LoadOptions
                 return BusySpinIdleStrategy.INSTANCE;
 
             default:
-                return new SleepingIdleStrategy(PARK_NS);
+                return new SleepingIdleStrategy(isTimingRows ? ROWS_PARK_NS : PARK_NS);
         }
     }
 }

@@ -123,7 +123,7 @@ public final class LoadSession implements AutoCloseable
         if (options.isTimingRows && LoadOptions.Transport.sbe != options.transport)
         {
             progress.println("following the event stream");
-            tail = new OrderEventTracker(options.tailContext(), options.idleStrategy());
+            tail = new OrderEventTracker(options.tailContext());
             tail.start(probe.sample().bridge().tailEventSeq(), TAIL_TIMEOUT_NS);
         }
     }

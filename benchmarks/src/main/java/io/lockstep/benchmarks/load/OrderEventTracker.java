@@ -7,6 +7,7 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.tools.ToolException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -31,7 +32,8 @@ final class OrderEventTracker implements AutoCloseable
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderAcceptedDecoder orderAccepted = new OrderAcceptedDecoder();
     private final EventTail.Context context;
-    private final IdleStrategy idle;
+    /** A late report of an order does not change its measured latency, so this thread may sleep long. */
+    private final IdleStrategy idle = new SleepingIdleStrategy(WAIT_NS);
     private final Thread thread = new Thread(this::follow, "order-event-tail");
     private volatile Watch watch;
     private volatile long eventSeq;
@@ -40,10 +42,9 @@ final class OrderEventTracker implements AutoCloseable
     private long sequence = NONE;
 
     /** @param context of the tail; this constructor sets the handler. */
-    OrderEventTracker(final EventTail.Context context, final IdleStrategy idle)
+    OrderEventTracker(final EventTail.Context context)
     {
         this.context = context.handler(this::onEvent);
-        this.idle = idle;
         thread.setDaemon(true);
     }
 

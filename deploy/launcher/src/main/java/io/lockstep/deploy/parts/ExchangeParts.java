@@ -192,17 +192,21 @@ public final class ExchangeParts
         return instance.config("bridge.properties");
     }
 
-    /** @param options additional JVM options. */
-    public ProcessSpec gateway(final String... options)
+    /**
+     * @param hasStores whether the stores also run on this machine. They then limit the order rate, so a short
+     *     compilation matters more than the gateway's peak throughput.
+     * @param options additional JVM options.
+     */
+    public ProcessSpec gateway(final boolean hasStores, final String... options)
     {
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config("gateway.properties");
-        final List<String> command = java(Instance.GATEWAY)
+        final JvmCommandBuilder java = java(Instance.GATEWAY);
+        final List<String> command = (hasStores ? java.frugalCompiler() : java.lateCompiler())
             .options(GatewayHeapSizer.options(System.getenv()))
             // Listen on IPv6 too: many clients resolve localhost to ::1 first.
             .options("-Djava.net.preferIPv4Stack=false")
             .options(options)
-            .lateCompiler()
             .classesFrom(archives, Instance.GATEWAY, true)
             .main(classpath("client-gateway/gateway"), "io.lockstep.gateway.GatewayServer",
                 config.toString());

@@ -67,8 +67,8 @@ final class JvmCommandBuilder
     }
 
     /**
-     * On few cores, triples the C2 thresholds and limits inlining, which dominates C2's compile time. This suits the
-     * bridge and Cassandra, whose large hot paths run as slow profiling code until C2 has compiled them.
+     * On few cores, triples the C2 thresholds and limits inlining, which dominates C2's compile time. This suits
+     * processes whose large hot paths run as slow profiling code until C2 has compiled them.
      */
     JvmCommandBuilder frugalCompiler()
     {

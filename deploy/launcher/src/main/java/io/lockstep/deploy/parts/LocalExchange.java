@@ -241,7 +241,7 @@ public final class LocalExchange
             case Instance.CASSANDRA -> new CassandraSpecFactory(sources, instance, System.getenv()).spec(replica);
             case Instance.KAFKA -> new KafkaSpecFactory(sources, instance).spec(replica);
             case Instance.BRIDGE -> parts.bridge();
-            case Instance.GATEWAY -> parts.gateway(gatewayOptions);
+            case Instance.GATEWAY -> parts.gateway(hasStores, gatewayOptions);
             case Instance.MARKET -> parts.market();
             default -> parts.node(Instance.nodeId(name), hasStores).by(nodeStarter.apply(Instance.nodeId(name)));
         };
