@@ -109,9 +109,12 @@ public final class StoreWarmer
                 TABLES.forEach((table) -> rows.add(nextRow(table, now)));
             }
             statements.send(rows, now, now, runner::send);
-            reader.read(rows.stream().filter((row) -> Table.ACCOUNT_STATISTICS == row.table())
-                .limit(READS_PER_ROUND).map(Row::key).toList());
             runner.await();
+            if (reader.read(rows.stream().filter((row) -> Table.ACCOUNT_STATISTICS == row.table())
+                .limit(READS_PER_ROUND).map(Row::key).toList()).isEmpty())
+            {
+                throw new IllegalStateException("the store returned none of the warm-up's rows");
+            }
         }
     }
 
