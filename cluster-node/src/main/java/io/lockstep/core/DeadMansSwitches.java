@@ -1,5 +1,6 @@
 package io.lockstep.core;
 
+import io.lockstep.core.memory.OffHeapIntArray;
 import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Hashing64;
@@ -32,7 +33,7 @@ final class DeadMansSwitches
     private final int maxSize;
     private final OffHeapMemory memory = new OffHeapMemory(64 * LENGTH);
     private final HashIndex byOwner = new HashIndex(64);
-    private int[] heap = new int[64];
+    private final OffHeapIntArray heap = new OffHeapIntArray(64);
     private int size;
     private int end = 1;
     private int free = NONE;
@@ -52,7 +53,7 @@ final class DeadMansSwitches
     /** Returns the countdown with the earliest deadline. */
     int first()
     {
-        return heap[0];
+        return heap.get(0);
     }
 
     boolean hasRoom()
@@ -65,7 +66,7 @@ final class DeadMansSwitches
         final long hash = hash(accountIndex, instrumentId);
         for (int slot = byOwner.first(hash); HashIndex.MISSING != slot; slot = byOwner.next(hash, slot))
         {
-            final int countdown = byOwner.reference(slot);
+            final int countdown = byOwner.reference(hash, slot);
             if (accountIndex(countdown) == accountIndex && instrumentId(countdown) == instrumentId)
             {
                 return countdown;
@@ -94,12 +95,9 @@ final class DeadMansSwitches
         memory.putInt(offset + ACCOUNT_INDEX, accountIndex);
         memory.putInt(offset + INSTRUMENT_ID, instrumentId);
         byOwner.add(hash(accountIndex, instrumentId), countdown);
-        if (size == heap.length)
-        {
-            heap = Arrays.copyOf(heap, 2 * size);
-        }
+        heap.ensure(size + 1);
         rise(countdown, size++);
-        nextDeadlineNs = deadlineNs(heap[0]);
+        nextDeadlineNs = deadlineNs(heap.get(0));
     }
 
     private int take()
@@ -118,13 +116,13 @@ final class DeadMansSwitches
     {
         final long offset = (long)countdown * LENGTH + HEAP_INDEX;
         final int index = memory.getInt(offset);
-        final int last = heap[--size];
+        final int last = heap.get(--size);
         byOwner.remove(hash(accountIndex(countdown), instrumentId(countdown)), countdown);
         memory.putInt(offset, free);
         free = countdown;
         if (last != countdown)
         {
-            if (index > 0 && isBefore(last, heap[(index - 1) / 2]))
+            if (index > 0 && isBefore(last, heap.get((index - 1) / 2)))
             {
                 rise(last, index);
             }
@@ -133,16 +131,16 @@ final class DeadMansSwitches
                 sink(last, index);
             }
         }
-        nextDeadlineNs = 0 == size ? Long.MAX_VALUE : deadlineNs(heap[0]);
+        nextDeadlineNs = 0 == size ? Long.MAX_VALUE : deadlineNs(heap.get(0));
     }
 
     private void rise(final int countdown, final int from)
     {
         int index = from;
-        while (index > 0 && isBefore(countdown, heap[(index - 1) / 2]))
+        while (index > 0 && isBefore(countdown, heap.get((index - 1) / 2)))
         {
             final int parent = (index - 1) / 2;
-            put(heap[parent], index);
+            put(heap.get(parent), index);
             index = parent;
         }
         put(countdown, index);
@@ -153,15 +151,15 @@ final class DeadMansSwitches
         int index = from;
         for (int child = 2 * index + 1; child < size; child = 2 * index + 1)
         {
-            if (child + 1 < size && isBefore(heap[child + 1], heap[child]))
+            if (child + 1 < size && isBefore(heap.get(child + 1), heap.get(child)))
             {
                 child++;
             }
-            if (!isBefore(heap[child], countdown))
+            if (!isBefore(heap.get(child), countdown))
             {
                 break;
             }
-            put(heap[child], index);
+            put(heap.get(child), index);
             index = child;
         }
         put(countdown, index);
@@ -169,7 +167,7 @@ final class DeadMansSwitches
 
     private void put(final int countdown, final int index)
     {
-        heap[index] = countdown;
+        heap.set(index, countdown);
         memory.putInt((long)countdown * LENGTH + HEAP_INDEX, index);
     }
 
@@ -205,7 +203,7 @@ final class DeadMansSwitches
     int[] inOrder()
     {
         final Integer[] sorted = new Integer[size];
-        Arrays.setAll(sorted, i -> heap[i]);
+        Arrays.setAll(sorted, i -> heap.get(i));
         Arrays.sort(sorted, (one, other) -> isBefore(one, other) ? -1 : 1);
         return Arrays.stream(sorted).mapToInt(Integer::intValue).toArray();
     }

@@ -492,10 +492,11 @@ public final class ExchangeStateMachine
         return prefetcher;
     }
 
-    /** Returns the off-heap bytes used by the records of accounts, balances and orders. */
+    /** Returns the off-heap bytes used by the records of accounts, balances, orders and transfers. */
     public long recordBytes()
     {
-        return state.ubs.recordBytes() + state.memory.recordBytes() + state.orders.closed().recordBytes();
+        return state.ubs.recordBytes() + state.memory.recordBytes() + state.orders.closed().recordBytes() +
+            state.transfers.recordBytes();
     }
 
     public int openOrderCount()

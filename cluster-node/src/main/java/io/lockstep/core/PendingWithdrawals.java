@@ -56,7 +56,7 @@ final class PendingWithdrawals
         final long hash = transferId.hash(accountId);
         for (int slot = byTransferId.first(hash); HashIndex.MISSING != slot; slot = byTransferId.next(hash, slot))
         {
-            final int record = byTransferId.reference(slot) - 1;
+            final int record = byTransferId.reference(hash, slot) - 1;
             copyId(record, scratchId);
             if (accountId(record) == accountId && scratchId.isSame(transferId))
             {

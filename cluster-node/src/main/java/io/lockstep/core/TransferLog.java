@@ -1,5 +1,6 @@
 package io.lockstep.core;
 
+import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Invariants;
@@ -29,13 +30,18 @@ final class TransferLog
     private static final int HELD = 4;
     private static final int ID_WORD_0 = 5;
     private static final int ID_WORD_4_AND_KIND = 9;
-    private static final int INITIAL_CAPACITY = 1024;
+    private static final int RECORDS_PER_PAGE = 1024;
+    private static final long PAGE_LENGTH = RECORDS_PER_PAGE * LONGS_PER_RECORD * Long.BYTES;
 
-    private final HashIndex byTransferId = new HashIndex(4 * INITIAL_CAPACITY);
+    private final HashIndex byTransferId = new HashIndex(4 * RECORDS_PER_PAGE);
     private final RequestId scratchId = new RequestId();
     private final int maxSize;
-    private long[] ring = new long[INITIAL_CAPACITY * LONGS_PER_RECORD];
-    private int capacity = INITIAL_CAPACITY;
+    private final OffHeapMemory memory = new OffHeapMemory(PAGE_LENGTH);
+    /** The ring is paged, so that it grows without a copy. This maps its pages to pages of the memory. */
+    private final int[] pages;
+    private int pageCount;
+    /** The head of a list of expired pages, which are linked by their first int. */
+    private int freePage = NONE;
     private long head;
     private long tail;
     /** Time of the oldest record, cached because every command checks it. */
@@ -44,6 +50,7 @@ final class TransferLog
     TransferLog(final int maxSize)
     {
         this.maxSize = maxSize;
+        pages = new int[2 * Integer.highestOneBit(maxSize / RECORDS_PER_PAGE + 1)];
     }
 
     int size()
@@ -62,6 +69,11 @@ final class TransferLog
         {
             copyId(0, scratchId);
             byTransferId.remove(scratchId.hash(longAt(head, ACCOUNT_ID)), reference(head));
+            if (0 == (head + 1) % RECORDS_PER_PAGE)
+            {
+                memory.putInt(pages[page(head)] * PAGE_LENGTH, freePage);
+                freePage = pages[page(head)];
+            }
             head++;
             oldestTimeNs = head < tail ? longAt(head, APPLIED_TIME_NS) : Long.MAX_VALUE;
         }
@@ -84,7 +96,7 @@ final class TransferLog
         final long hash = transferId.hash(accountId);
         for (int slot = byTransferId.first(hash); HashIndex.MISSING != slot; slot = byTransferId.next(hash, slot))
         {
-            final int index = (int)(positionOf(byTransferId.reference(slot)) - head);
+            final int index = (int)(positionOf(byTransferId.reference(hash, slot)) - head);
             copyId(index, scratchId);
             if (accountId(index) == accountId && scratchId.isSame(transferId) &&
                 (COMMAND != kind(index)) == isCompletion)
@@ -105,21 +117,20 @@ final class TransferLog
         final long held)
     {
         Invariants.require(hasRoomFor(1), "room for a transfer was checked");
-        if (size() == capacity)
+        if (0 == tail % RECORDS_PER_PAGE)
         {
-            grow();
+            pages[page(tail)] = takePage();
         }
-        final int at = offset(tail);
-        ring[at + ACCOUNT_ID] = accountId;
-        ring[at + APPLIED_TIME_NS] = appliedTimeNs;
-        ring[at + FINGERPRINT] = fingerprint;
-        ring[at + AVAILABLE] = available;
-        ring[at + HELD] = held;
-        ring[at + ID_WORD_0] = transferId.word0();
-        ring[at + ID_WORD_0 + 1] = transferId.word1();
-        ring[at + ID_WORD_0 + 2] = transferId.word2();
-        ring[at + ID_WORD_0 + 3] = transferId.word3();
-        ring[at + ID_WORD_4_AND_KIND] = (long)kind << 32 | transferId.word4() & 0xFFFF_FFFFL;
+        memory.putLong(offset(tail, ACCOUNT_ID), accountId);
+        memory.putLong(offset(tail, APPLIED_TIME_NS), appliedTimeNs);
+        memory.putLong(offset(tail, FINGERPRINT), fingerprint);
+        memory.putLong(offset(tail, AVAILABLE), available);
+        memory.putLong(offset(tail, HELD), held);
+        memory.putLong(offset(tail, ID_WORD_0), transferId.word0());
+        memory.putLong(offset(tail, ID_WORD_0 + 1), transferId.word1());
+        memory.putLong(offset(tail, ID_WORD_0 + 2), transferId.word2());
+        memory.putLong(offset(tail, ID_WORD_0 + 3), transferId.word3());
+        memory.putLong(offset(tail, ID_WORD_4_AND_KIND), (long)kind << 32 | transferId.word4() & 0xFFFF_FFFFL);
         byTransferId.add(transferId.hash(accountId), reference(tail));
         tail++;
         oldestTimeNs = longAt(head, APPLIED_TIME_NS);
@@ -157,9 +168,27 @@ final class TransferLog
 
     void copyId(final int index, final RequestId to)
     {
-        final int at = offset(head + index);
-        to.set(ring[at + ID_WORD_0], ring[at + ID_WORD_0 + 1], ring[at + ID_WORD_0 + 2], ring[at + ID_WORD_0 + 3],
-            (int)ring[at + ID_WORD_4_AND_KIND]);
+        final long at = head + index;
+        to.set(longAt(at, ID_WORD_0), longAt(at, ID_WORD_0 + 1), longAt(at, ID_WORD_0 + 2), longAt(at, ID_WORD_0 + 3),
+            (int)longAt(at, ID_WORD_4_AND_KIND));
+    }
+
+    /** Off-heap bytes that records have used. */
+    long recordBytes()
+    {
+        return pageCount * PAGE_LENGTH;
+    }
+
+    private int takePage()
+    {
+        if (NONE == freePage)
+        {
+            memory.ensure((pageCount + 1) * PAGE_LENGTH);
+            return pageCount++;
+        }
+        final int page = freePage;
+        freePage = memory.getInt(page * PAGE_LENGTH);
+        return page;
     }
 
     /** Encodes a ring position for the hash index: its low 30 bits plus 1. Unique up to 2^30 records. */
@@ -177,24 +206,17 @@ final class TransferLog
 
     private long longAt(final long position, final int field)
     {
-        return ring[offset(position) + field];
+        return memory.getLong(offset(position, field));
     }
 
-    private int offset(final long position)
+    private int page(final long position)
     {
-        return (int)(position & (capacity - 1)) * LONGS_PER_RECORD;
+        return (int)(position / RECORDS_PER_PAGE) & pages.length - 1;
     }
 
-    private void grow()
+    private long offset(final long position, final int field)
     {
-        final long[] old = ring;
-        final int oldCapacity = capacity;
-        capacity = oldCapacity * 2;
-        ring = new long[capacity * LONGS_PER_RECORD];
-        for (long position = head; position < tail; position++)
-        {
-            final int from = (int)(position & (oldCapacity - 1)) * LONGS_PER_RECORD;
-            System.arraycopy(old, from, ring, offset(position), LONGS_PER_RECORD);
-        }
+        return pages[page(position)] * PAGE_LENGTH +
+            (position % RECORDS_PER_PAGE * LONGS_PER_RECORD + field) * Long.BYTES;
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import com.sun.management.ThreadMXBean;
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
@@ -38,9 +39,12 @@ class MemoryEstimatorTest
     private static final long SETTLED_BYTES = 100_000;
     /** What a JVM with -Xmx1g and the serial collector says that it has. */
     private static final long REPORTED_OF_1024_MEGABYTES = 989;
+    private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
     private final ExchangeStateMachine machine = new ExchangeStateMachine((ExchangeEvents)Proxy.newProxyInstance(
         ExchangeEvents.class.getClassLoader(), new Class<?>[]{ExchangeEvents.class}, (proxy, method, args) -> null));
+    private long allocatedBytes;
+    private long mostBytesOfOneCommand;
 
     /** Of the objects alone. What the collector says is in use has gaps between them, of millions of bytes. */
     private static long usedBytes() throws JMException
@@ -136,9 +140,20 @@ class MemoryEstimatorTest
         return order;
     }
 
-    private static void accept(final CommandOutcome outcome)
+    private void accept(final CommandOutcome outcome)
     {
         assertEquals(RejectCode.NONE, outcome.code());
+        final long bytes = THREADS.getCurrentThreadAllocatedBytes();
+        mostBytesOfOneCommand = Math.max(mostBytesOfOneCommand, 0 == allocatedBytes ? 0 : bytes - allocatedBytes);
+        allocatedBytes = bytes;
+    }
+
+    /** The largest table of this state has 4 MiB. Sharding a table, which happens once, allocates 256 KiB. */
+    @Test
+    void shouldGrowNoWholeTableInOneCommand()
+    {
+        fill();
+        assertTrue(mostBytesOfOneCommand < 1 << 20, mostBytesOfOneCommand + " bytes");
     }
 
     @Test

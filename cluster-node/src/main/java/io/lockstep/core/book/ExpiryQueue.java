@@ -1,10 +1,10 @@
 package io.lockstep.core.book;
 
-import java.util.Arrays;
+import io.lockstep.core.memory.OffHeapIntArray;
 
 /**
  * A binary heap of the open GTD orders, by expiry time, then by order id. An order's record stores its heap index, so
- * removal needs no search. Only growth allocates.
+ * removal needs no search.
  */
 public final class ExpiryQueue
 {
@@ -12,7 +12,7 @@ public final class ExpiryQueue
 
     private final Order order;
     private final Order other;
-    private int[] heap = new int[64];
+    private final OffHeapIntArray heap = new OffHeapIntArray(64);
     private int size;
 
     public ExpiryQueue(final BookAllocator memory)
@@ -29,13 +29,13 @@ public final class ExpiryQueue
     /** Returns the order at a heap index. Its parent, at (index − 1) / 2, does not expire later. */
     public int at(final int index)
     {
-        return heap[index];
+        return heap.get(index);
     }
 
     /** Returns the first order that has expired at this cluster time, or 0. */
     public int firstDue(final long nowNs)
     {
-        return size > 0 && order.at(heap[0]).expireTimeNs() <= nowNs ? heap[0] : Order.NONE;
+        return size > 0 && order.at(heap.get(0)).expireTimeNs() <= nowNs ? heap.get(0) : Order.NONE;
     }
 
     /** Adds a GTD order. Does nothing if the order is already queued. */
@@ -43,10 +43,7 @@ public final class ExpiryQueue
     {
         if (NOT_QUEUED == added.expiryIndex())
         {
-            if (size == heap.length)
-            {
-                heap = Arrays.copyOf(heap, size * 2);
-            }
+            heap.ensure(size + 1);
             rise(added.ref(), size++);
         }
     }
@@ -58,10 +55,10 @@ public final class ExpiryQueue
         if (NOT_QUEUED != index)
         {
             removed.expiryIndex(NOT_QUEUED);
-            final int last = heap[--size];
+            final int last = heap.get(--size);
             if (last != removed.ref())
             {
-                if (index > 0 && isBefore(last, heap[(index - 1) / 2]))
+                if (index > 0 && isBefore(last, heap.get((index - 1) / 2)))
                 {
                     rise(last, index);
                 }
@@ -76,10 +73,10 @@ public final class ExpiryQueue
     private void rise(final int ref, final int from)
     {
         int index = from;
-        while (index > 0 && isBefore(ref, heap[(index - 1) / 2]))
+        while (index > 0 && isBefore(ref, heap.get((index - 1) / 2)))
         {
             final int parent = (index - 1) / 2;
-            put(heap[parent], index);
+            put(heap.get(parent), index);
             index = parent;
         }
         put(ref, index);
@@ -90,15 +87,15 @@ public final class ExpiryQueue
         int index = from;
         for (int child = 2 * index + 1; child < size; child = 2 * index + 1)
         {
-            if (child + 1 < size && isBefore(heap[child + 1], heap[child]))
+            if (child + 1 < size && isBefore(heap.get(child + 1), heap.get(child)))
             {
                 child++;
             }
-            if (!isBefore(heap[child], ref))
+            if (!isBefore(heap.get(child), ref))
             {
                 break;
             }
-            put(heap[child], index);
+            put(heap.get(child), index);
             index = child;
         }
         put(ref, index);
@@ -106,7 +103,7 @@ public final class ExpiryQueue
 
     private void put(final int ref, final int index)
     {
-        heap[index] = ref;
+        heap.set(index, ref);
         order.at(ref).expiryIndex(index);
     }
 

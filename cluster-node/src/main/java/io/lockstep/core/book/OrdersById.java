@@ -1,17 +1,25 @@
 package io.lockstep.core.book;
 
+import io.lockstep.core.memory.OffHeapIntArray;
+
 /**
  * An intrusive chained hash table of open orders by order id. The low bits of the id select the bucket. Ids are
- * sequential, so orders of similar age have adjacent buckets. Only growth allocates.
+ * sequential, so orders of similar age have adjacent buckets. The table grows by linear hashing,
+ * one bucket at a time.
  */
 public final class OrdersById
 {
+    private static final int INITIAL_BUCKETS = 16_384;
+
     private final Order view;
+    private final OffHeapIntArray buckets = new OffHeapIntArray(INITIAL_BUCKETS);
     /**
-     * The load factor stays at or below 0.5, because a collision costs a cache miss, whereas an extra bucket costs only
+     * At least twice the number of orders, because a collision costs a cache miss, whereas an extra bucket costs only
      * four bytes.
      */
-    private int[] buckets = new int[16_384];
+    private int bucketCount = INITIAL_BUCKETS;
+    /** Covers the next power of two from the bucket count. */
+    private int mask = INITIAL_BUCKETS - 1;
     private int size;
 
     public OrdersById(final BookAllocator memory)
@@ -21,13 +29,14 @@ public final class OrdersById
 
     private int bucket(final long orderId)
     {
-        return (int)orderId & buckets.length - 1;
+        final int bucket = (int)orderId & mask;
+        return bucket < bucketCount ? bucket : bucket & mask >> 1;
     }
 
     /** Returns the open order with this id, or 0. */
     public int get(final long orderId)
     {
-        int order = buckets[bucket(orderId)];
+        int order = buckets.get(bucket(orderId));
         while (Order.NONE != order && view.at(order).orderId() != orderId)
         {
             order = view.nextById();
@@ -40,15 +49,16 @@ public final class OrdersById
      */
     public int peek(final long orderId)
     {
-        return buckets[bucket(orderId)];
+        return buckets.get(bucket(orderId));
     }
 
     /** Adds an order whose id is not in the table yet. */
     public void add(final Order order)
     {
-        if (2 * size == buckets.length)
+        if (2 * size == bucketCount)
         {
-            grow();
+            addBucket();
+            addBucket();
         }
         size++;
         link(order);
@@ -57,22 +67,23 @@ public final class OrdersById
     private void link(final Order order)
     {
         final int bucket = bucket(order.orderId());
-        order.nextById(buckets[bucket]);
-        buckets[bucket] = order.ref();
+        order.nextById(buckets.get(bucket));
+        buckets.set(bucket, order.ref());
     }
 
-    private void grow()
+    /** Appends one bucket, and moves its orders there from the bucket that has held them so far. */
+    private void addBucket()
     {
-        final int[] old = buckets;
-        buckets = new int[old.length * 2];
-        for (final int first : old)
+        final int added = bucketCount++;
+        mask |= added;
+        buckets.ensure(bucketCount);
+        buckets.set(added, Order.NONE);
+        int order = buckets.get(added & mask >> 1);
+        buckets.set(added & mask >> 1, Order.NONE);
+        while (Order.NONE != order)
         {
-            int next;
-            for (int order = first; Order.NONE != order; order = next)
-            {
-                next = view.at(order).nextById();
-                link(view);
-            }
+            order = view.at(order).nextById();
+            link(view);
         }
     }
 
@@ -81,13 +92,13 @@ public final class OrdersById
     {
         final int bucket = bucket(order.orderId());
         final int ref = order.ref();
-        if (buckets[bucket] == ref)
+        if (buckets.get(bucket) == ref)
         {
-            buckets[bucket] = order.nextById();
+            buckets.set(bucket, order.nextById());
         }
         else
         {
-            int before = buckets[bucket];
+            int before = buckets.get(bucket);
             for (int next = view.at(before).nextById(); next != ref; next = view.at(before).nextById())
             {
                 before = next;

@@ -26,6 +26,10 @@ public final class OffHeapMemory
     private static final boolean IS_POISONED = Boolean.getBoolean("lockstep.memory.poison");
     private static final long MAX_POISONED_LENGTH = 1 << 20;
     private static final byte POISON = (byte)0xA5;
+    /** A block that grows beyond this length reserves {@link #MAPPED_LENGTH} of address space. */
+    private static final long MAX_COPIED_LENGTH = 64 << 10;
+    /** From this length on, glibc always maps a block by itself, so realloc remaps its pages and copies nothing. */
+    private static final long MAPPED_LENGTH = 32 << 20;
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Allocation allocation = new Allocation();
@@ -34,6 +38,7 @@ public final class OffHeapMemory
     private long address;
     /** A power of two. */
     private long length;
+    private long reservedLength;
 
     public OffHeapMemory(final long initialLength)
     {
@@ -53,13 +58,9 @@ public final class OffHeapMemory
     private void resize(final long neededLength)
     {
         final long newLength = Math.max(Long.BYTES, Long.highestOneBit(neededLength - 1) << 1);
-        final long oldShift = address - allocation.start;
-        // realloc remaps the pages of a large block instead of copying them.
-        allocation.start = UnsafeApi.reallocateMemory(allocation.start, newLength + 2 * ALIGNMENT);
-        address = allocation.start + ALIGNMENT - 1 & -ALIGNMENT;
-        if (length > 0 && address - allocation.start != oldShift)
+        if (newLength > reservedLength)
         {
-            UnsafeApi.copyMemory(allocation.start + oldShift, address, length);
+            reserve(length > 0 && newLength > MAX_COPIED_LENGTH ? Math.max(newLength, MAPPED_LENGTH) : newLength);
         }
         if (IS_POISONED)
         {
@@ -70,6 +71,18 @@ public final class OffHeapMemory
         {
             views[i].onResized(address, length);
         }
+    }
+
+    private void reserve(final long newReservedLength)
+    {
+        final long oldShift = address - allocation.start;
+        allocation.start = UnsafeApi.reallocateMemory(allocation.start, newReservedLength + 2 * ALIGNMENT);
+        address = allocation.start + ALIGNMENT - 1 & -ALIGNMENT;
+        if (length > 0 && address - allocation.start != oldShift)
+        {
+            UnsafeApi.copyMemory(allocation.start + oldShift, address, length);
+        }
+        reservedLength = newReservedLength;
     }
 
     /** Registers a flyweight for the life of this block. It holds a raw address, which must be updated after growth. */

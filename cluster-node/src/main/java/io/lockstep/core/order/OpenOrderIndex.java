@@ -7,6 +7,8 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import org.agrona.collections.Long2LongCounterMap;
 
+import java.util.Arrays;
+
 /**
  * Finds an account's open orders by client order id, and counts them per instrument.
  * <p>
@@ -22,9 +24,11 @@ final class OpenOrderIndex
 {
     /** An account with this many open orders is indexed eagerly, which bounds the cost of its first look-up. */
     static final int MAX_UNINDEXED_ORDERS = 2_048;
+    private static final int COUNT_SHARDS = 256;
 
     private final HashIndex byClientId = new HashIndex(4096);
-    private final Long2LongCounterMap counts = new Long2LongCounterMap(0);
+    /** Sharded by account, so that no command rehashes all counts. */
+    private final Long2LongCounterMap[] counts = new Long2LongCounterMap[COUNT_SHARDS];
     private final ClientIdHash hash;
     private final Order view;
 
@@ -32,6 +36,7 @@ final class OpenOrderIndex
     {
         this.hash = hash;
         view = memory.newView();
+        Arrays.setAll(counts, (shard) -> new Long2LongCounterMap(0));
     }
 
     /** Call this after an order was added to its account's list. */
@@ -53,7 +58,7 @@ final class OpenOrderIndex
         if (owner.isIndexed())
         {
             byClientId.remove(slotHash(idHash), order.ref());
-            counts.decrementAndGet(key(order.accountIndex(), order.instrumentId()));
+            counts(order.accountIndex()).decrementAndGet(key(order.accountIndex(), order.instrumentId()));
             owner.isIndexed(owner.openOrderCount() > 0);
         }
     }
@@ -75,7 +80,7 @@ final class OpenOrderIndex
         final long slotHash = slotHash(idHash);
         for (int slot = byClientId.first(slotHash); HashIndex.MISSING != slot; slot = byClientId.next(slotHash, slot))
         {
-            if (view.at(byClientId.reference(slot)).isOf(account.accountIndex(), clientOrderId))
+            if (view.at(byClientId.reference(slotHash, slot)).isOf(account.accountIndex(), clientOrderId))
             {
                 return view.ref();
             }
@@ -93,7 +98,7 @@ final class OpenOrderIndex
     long count(final Account account, final int instrumentId)
     {
         index(account);
-        return counts.get(key(account.accountIndex(), instrumentId));
+        return counts(account.accountIndex()).get(key(account.accountIndex(), instrumentId));
     }
 
     private void index(final Account account)
@@ -111,7 +116,12 @@ final class OpenOrderIndex
     private void add(final Order order)
     {
         byClientId.add(slotHash(hash.of(order)), order.ref());
-        counts.incrementAndGet(key(order.accountIndex(), order.instrumentId()));
+        counts(order.accountIndex()).incrementAndGet(key(order.accountIndex(), order.instrumentId()));
+    }
+
+    private Long2LongCounterMap counts(final int accountIndex)
+    {
+        return counts[accountIndex & COUNT_SHARDS - 1];
     }
 
     private static long slotHash(final int idHash)

@@ -116,9 +116,9 @@ public final class OrderLists
         final long hash = hash(listId);
         for (int slot = byListId.first(hash); HashIndex.MISSING != slot; slot = byListId.next(hash, slot))
         {
-            if (listId(byListId.reference(slot)) == listId)
+            if (listId(byListId.reference(hash, slot)) == listId)
             {
-                return byListId.reference(slot);
+                return byListId.reference(hash, slot);
             }
         }
         return NONE;
@@ -130,7 +130,7 @@ public final class OrderLists
         final long hash = indexHash(idHash);
         for (int slot = byClientId.first(hash); HashIndex.MISSING != slot; slot = byClientId.next(hash, slot))
         {
-            final int list = byClientId.reference(slot);
+            final int list = byClientId.reference(hash, slot);
             if (accountIndex(list) == accountIndex && clientListId(list).isSame(clientListId))
             {
                 return list;

@@ -6,23 +6,27 @@ package io.lockstep.core.types;
  * A slot is one long: the upper half of the hash, then the reference. A probe thus touches one cache line. Several
  * references may share a hash, so the caller must compare the keys. Deletion shifts later entries back, so there are no
  * tombstones. Only growth allocates.
+ * <p>
+ * A large table is sharded by the top bits of the hash. Each shard grows alone, so no command rehashes the whole table.
  */
 public final class HashIndex
 {
     public static final int MISSING = -1;
 
-    private static final int MAX_LOAD_PERCENT = 50;
+    private static final int MAX_UNSHARDED_SLOTS = 16_384;
+    private static final int SHARD_BITS = 8;
+    private static final int SHARDS = 1 << SHARD_BITS;
     private static final long TAG_MASK = 0xFFFF_FFFF_0000_0000L;
 
-    private long[] slots;
+    /** One table, or {@link #SHARDS} tables. Each is at most half full. */
+    private long[][] shards;
+    private int[] sizes = new int[1];
     private int size;
-    private int mask;
 
     /** The initial capacity must be a power of two. */
     public HashIndex(final int initialCapacity)
     {
-        slots = new long[initialCapacity];
-        mask = initialCapacity - 1;
+        shards = new long[1][initialCapacity];
     }
 
     public int size()
@@ -30,16 +34,37 @@ public final class HashIndex
         return size;
     }
 
+    private int shard(final long hash)
+    {
+        return (int)(hash >>> Long.SIZE - SHARD_BITS) & shards.length - 1;
+    }
+
+    /**
+     * Returns the slot at which probing starts. It uses only the upper half of the hash, which the slot stores, so
+     * rehashing need not read the keys.
+     */
+    private static int home(final long[] slots, final long hash)
+    {
+        return (int)(hash >>> Integer.SIZE) & slots.length - 1;
+    }
+
+    private static int after(final long[] slots, final int slot)
+    {
+        return slot + 1 & slots.length - 1;
+    }
+
     /** Returns the first slot that may have this hash, or {@link #MISSING}. */
     public int first(final long hash)
     {
-        return scan(hash, home(hash));
+        final long[] slots = shards[shard(hash)];
+        return scan(slots, hash, home(slots, hash));
     }
 
     /** Returns the next slot after {@code slot} that may have this hash, or {@link #MISSING}. */
     public int next(final long hash, final int slot)
     {
-        return scan(hash, (slot + 1) & mask);
+        final long[] slots = shards[shard(hash)];
+        return scan(slots, hash, after(slots, slot));
     }
 
     /**
@@ -48,19 +73,11 @@ public final class HashIndex
      */
     public long peek(final long hash)
     {
-        return slots[home(hash)];
+        final long[] slots = shards[shard(hash)];
+        return slots[home(slots, hash)];
     }
 
-    /**
-     * Returns the slot at which probing starts. It uses only the upper half of the hash, which the slot stores, so
-     * rehashing need not read the keys.
-     */
-    private int home(final long hash)
-    {
-        return (int)(hash >>> 32) & mask;
-    }
-
-    private int scan(final long hash, final int from)
+    private static int scan(final long[] slots, final long hash, final int from)
     {
         int slot = from;
         for (long value = slots[slot]; 0 != value; value = slots[slot])
@@ -69,31 +86,32 @@ public final class HashIndex
             {
                 return slot;
             }
-            slot = (slot + 1) & mask;
+            slot = after(slots, slot);
         }
         return MISSING;
     }
 
-    /** Returns the reference in a slot that {@link #first} or {@link #next} found. */
-    public int reference(final int slot)
+    /** Returns the reference in a slot that {@link #first} or {@link #next} found for this hash. */
+    public int reference(final long hash, final int slot)
     {
-        return (int)slots[slot];
+        return (int)shards[shard(hash)][slot];
     }
 
     /** Replaces a reference that is in the table by another non-zero reference. */
     public void replace(final long hash, final int reference, final int other)
     {
-        slots[slotOf(hash, reference)] = pack(hash, other);
+        final long[] slots = shards[shard(hash)];
+        slots[slotOf(slots, pack(hash, reference))] = pack(hash, other);
     }
 
     /** Adds a non-zero reference. */
     public void add(final long hash, final int reference)
     {
-        if ((size + 1) * 100L > slots.length * (long)MAX_LOAD_PERCENT)
+        if (1 == shards.length && 2 * size >= MAX_UNSHARDED_SLOTS)
         {
-            grow();
+            split();
         }
-        put(pack(hash, reference));
+        insert(pack(hash, reference));
         size++;
     }
 
@@ -102,24 +120,34 @@ public final class HashIndex
         return hash & TAG_MASK | reference & 0xFFFF_FFFFL;
     }
 
-    private void put(final long value)
+    private void insert(final long value)
     {
-        int slot = home(value);
+        final int shard = shard(value);
+        if (2 * sizes[shard] >= shards[shard].length)
+        {
+            shards[shard] = doubled(shards[shard]);
+        }
+        put(shards[shard], value);
+        sizes[shard]++;
+    }
+
+    private static void put(final long[] slots, final long value)
+    {
+        int slot = home(slots, value);
         while (slots[slot] != 0)
         {
-            slot = (slot + 1) & mask;
+            slot = after(slots, slot);
         }
         slots[slot] = value;
     }
 
-    private int slotOf(final long hash, final int reference)
+    private static int slotOf(final long[] slots, final long value)
     {
-        final long value = pack(hash, reference);
-        int slot = home(hash);
+        int slot = home(slots, value);
         while (slots[slot] != value)
         {
             Invariants.require(slots[slot] != 0, "reference is indexed");
-            slot = (slot + 1) & mask;
+            slot = after(slots, slot);
         }
         return slot;
     }
@@ -127,12 +155,16 @@ public final class HashIndex
     /** Removes a reference that is in the table. */
     public void remove(final long hash, final int reference)
     {
-        int hole = slotOf(hash, reference);
+        final int shard = shard(hash);
+        final long[] slots = shards[shard];
+        final int mask = slots.length - 1;
+        int hole = slotOf(slots, pack(hash, reference));
         slots[hole] = 0;
+        sizes[shard]--;
         size--;
-        for (int at = (hole + 1) & mask; slots[at] != 0; at = (at + 1) & mask)
+        for (int at = after(slots, hole); slots[at] != 0; at = after(slots, at))
         {
-            if (((at - home(slots[at])) & mask) >= ((at - hole) & mask))
+            if (((at - home(slots, slots[at])) & mask) >= ((at - hole) & mask))
             {
                 slots[hole] = slots[at];
                 slots[at] = 0;
@@ -141,16 +173,29 @@ public final class HashIndex
         }
     }
 
-    private void grow()
+    private static long[] doubled(final long[] old)
     {
-        final long[] old = slots;
-        slots = new long[old.length * 2];
-        mask = slots.length - 1;
+        final long[] slots = new long[old.length * 2];
         for (final long value : old)
         {
             if (0 != value)
             {
-                put(value);
+                put(slots, value);
+            }
+        }
+        return slots;
+    }
+
+    private void split()
+    {
+        final long[] old = shards[0];
+        shards = new long[SHARDS][2 * MAX_UNSHARDED_SLOTS / SHARDS];
+        sizes = new int[SHARDS];
+        for (final long value : old)
+        {
+            if (0 != value)
+            {
+                insert(value);
             }
         }
     }

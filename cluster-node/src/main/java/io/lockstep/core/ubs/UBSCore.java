@@ -59,7 +59,7 @@ public final class UBSCore
         final long hash = Hashing64.mix(0, accountId);
         for (int slot = accountById.first(hash); HashIndex.MISSING != slot; slot = accountById.next(hash, slot))
         {
-            final int accountIndex = accountById.reference(slot) - 1;
+            final int accountIndex = accountById.reference(hash, slot) - 1;
             if (view.at(accountIndex).accountId() == accountId)
             {
                 return accountIndex;
@@ -119,7 +119,7 @@ public final class UBSCore
         final long hash = Hashing64.mix(0, owner);
         for (int slot = balanceByOwner.first(hash); HashIndex.MISSING != slot; slot = balanceByOwner.next(hash, slot))
         {
-            final int handle = balanceByOwner.reference(slot) - 1;
+            final int handle = balanceByOwner.reference(hash, slot) - 1;
             if ((ownerAndNext(handle) & OWNER_MASK) == owner)
             {
                 return handle;

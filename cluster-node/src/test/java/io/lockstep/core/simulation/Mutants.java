@@ -158,7 +158,7 @@ final class Mutants
         add("trailing stop triggers at its stop price", "MatchingEngine.java",
             "if (0 == order.trailingBps() || waiting.isFollowing(order))", "if (order.trailingBps() >= 0)");
         add("gtd expires one nanosecond late", "book/ExpiryQueue.java",
-            "order.at(heap[0]).expireTimeNs() <= nowNs", "order.at(heap[0]).expireTimeNs() < nowNs");
+            "order.at(heap.get(0)).expireTimeNs() <= nowNs", "order.at(heap.get(0)).expireTimeNs() < nowNs");
         add("gtd expires by age", "book/ExpiryQueue.java",
             "order.expireTimeNs() == other.expireTimeNs() && order.orderId() < other.orderId()",
             "order.expireTimeNs() == other.expireTimeNs() && order.orderId() > other.orderId()");

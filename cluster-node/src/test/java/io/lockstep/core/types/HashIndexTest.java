@@ -42,11 +42,37 @@ class HashIndexTest
                 final Set<Integer> actual = new HashSet<>();
                 for (int slot = index.first(hash); HashIndex.MISSING != slot; slot = index.next(hash, slot))
                 {
-                    actual.add(index.reference(slot));
+                    actual.add(index.reference(hash, slot));
                 }
                 assertEquals(expected, actual, "seed " + seed + " step " + i);
             }
         }
+    }
+
+    @Test
+    void shouldKeepEveryReferenceWhileItIsShardedAndItsShardsGrow()
+    {
+        final HashIndex index = new HashIndex(16);
+        final int count = 200_000;
+        for (int i = 1; i <= count; i++)
+        {
+            index.add(Hashing64.finish(i), i);
+            if (0 == i % 3)
+            {
+                index.remove(Hashing64.finish(i / 3), i / 3);
+            }
+        }
+        for (int i = 1; i <= count; i++)
+        {
+            final long hash = Hashing64.finish(i);
+            int slot = index.first(hash);
+            while (HashIndex.MISSING != slot && i != index.reference(hash, slot))
+            {
+                slot = index.next(hash, slot);
+            }
+            assertEquals(i > count / 3, HashIndex.MISSING != slot, "reference " + i);
+        }
+        assertEquals(count - count / 3, index.size());
     }
 
     @Test
