@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Resends the setup frame of a new leader's log. Followers open their sockets just after the first setup frame is sent,
- * so they miss it. Aeron repeats the frame only after 100 ms, during which trading is stalled. Confined to the media
- * driver's thread.
+ * so they miss it. Aeron repeats the frame only after 100 ms, during which trading is stalled. It runs on the sender's
+ * thread. The lock excludes the conductor, which closes endpoints and may have a thread of its own.
  */
 public final class SetupFrameResender
 {
@@ -33,7 +33,7 @@ public final class SetupFrameResender
     /** The setup frame of this node's most recent log publication. */
     private final SetupFlyweight datagram = new SetupFlyweight(ByteBuffer.allocateDirect(SetupFlyweight.HEADER_LENGTH));
     /** Null while there is no frame to resend. */
-    private Endpoint endpoint;
+    private volatile Endpoint endpoint;
     private long begunAtNs;
     private long sentAtNs;
 
@@ -59,6 +59,14 @@ public final class SetupFrameResender
     {
         if (null != endpoint)
         {
+            resendIfDue();
+        }
+    }
+
+    private synchronized void resendIfDue()
+    {
+        if (null != endpoint)
+        {
             final long nowNs = monotonicNs.getAsLong();
             if (nowNs - begunAtNs > LONGEST_NS)
             {
@@ -72,7 +80,7 @@ public final class SetupFrameResender
         }
     }
 
-    private void onSend(final Endpoint sender, final ByteBuffer buffer)
+    private synchronized void onSend(final Endpoint sender, final ByteBuffer buffer)
     {
         seen.wrap(buffer);
         final boolean isOfLog = HeaderFlyweight.HDR_TYPE_SETUP == seen.headerType() && LOG_STREAM_ID == seen.streamId();
@@ -112,9 +120,12 @@ public final class SetupFrameResender
         @Override
         public void close()
         {
-            if (this == endpoint)
+            synchronized (SetupFrameResender.this)
             {
-                endpoint = null;
+                if (this == endpoint)
+                {
+                    endpoint = null;
+                }
             }
             super.close();
         }

@@ -1,6 +1,12 @@
 package io.lockstep.node;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 
@@ -11,15 +17,41 @@ import java.util.concurrent.ThreadFactory;
 final class AgentThreadTracker
 {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final Map<String, String> kernelIds = new ConcurrentHashMap<>();
 
     ThreadFactory threadFactory(final String name)
     {
         return (task) ->
         {
-            final Thread thread = new Thread(task, name);
+            final Thread thread = new Thread(() -> run(name, task), name);
             threads.add(thread);
             return thread;
         };
+    }
+
+    private void run(final String name, final Runnable task)
+    {
+        try
+        {
+            kernelIds.put(name, Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName().toString());
+        }
+        catch (final IOException ex)
+        {
+            // Only Linux has the link, and only pinning needs it.
+            kernelIds.put(name, "unknown");
+        }
+        task.run();
+    }
+
+    /** Returns the kernel's id of a started thread. */
+    String kernelId(final String name)
+    {
+        return kernelIds.get(name);
+    }
+
+    boolean haveStarted(final Collection<String> names)
+    {
+        return kernelIds.keySet().containsAll(names);
     }
 
     /** Returns the name of a terminated agent thread, or null. */

@@ -27,9 +27,11 @@ import io.lockstep.node.storage.SnapshotJob;
 import io.lockstep.node.storage.SnapshotProcessRunner;
 import io.lockstep.node.storage.SnapshotScheduler;
 import io.lockstep.node.storage.SnapshotTrigger;
+import io.lockstep.service.DeferringService;
 import io.lockstep.service.EventFsyncWorker;
 import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.NodeStatus;
+import io.lockstep.service.ScratchExchange;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.CountDownLatch;
@@ -37,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * One cluster node: media driver, archive, consensus module and exchange service in one JVM.
@@ -80,6 +83,7 @@ public final class ExchangeNode implements AutoCloseable
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
         final Principals principals = configuration.readPrincipals();
+        configuration.tuning().cpuPins().requireUsable();
         lock = new DataDirLock(configuration.dataDir());
         divergenceMonitor =
             new DivergenceMonitor(configuration, status.chainMarks(), status::onDifference, this::onDivergence);
@@ -138,6 +142,26 @@ public final class ExchangeNode implements AutoCloseable
         final NodeConfiguration configuration, final Function<NodeStatus, ? extends ClusteredService> service)
     {
         return new ExchangeNode(configuration, new WakeupGroup(), (status, disk) -> service.apply(status));
+    }
+
+    /** Starts a node whose exchange service is wrapped, as by a profiler. */
+    public static ExchangeNode launchWrapped(
+        final NodeConfiguration configuration, final UnaryOperator<DeferringService> wrapper)
+    {
+        return new ExchangeNode(configuration, new WakeupGroup(),
+            (status, disk) -> wrapper.apply(new ExchangeClusteredService(status, disk)));
+    }
+
+    /** Loads and compiles the code of every command, so that the first orders need not. Call it before a launch. */
+    public static void warmUp(final NodeConfiguration configuration)
+    {
+        final long commands = ScratchExchange.warmUp(configuration.tuning().warmUp().toNanos(), System::nanoTime);
+        if (commands > 0)
+        {
+            // The service allocates nothing, so no later collection would free the scratch core.
+            System.gc();
+            NodeLog.LOG.info("warmed up with {} commands", commands);
+        }
     }
 
     /** Repairs the damage of a crash. The archive is running, and the consensus module has not started yet. */
@@ -228,10 +252,35 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
+    /**
+     * Pins once the service has started, because threads that it creates until then would inherit its CPU.
+     *
+     * @return false if it is too early.
+     */
+    private boolean pinAgents()
+    {
+        final CpuPins pins = configuration.tuning().cpuPins();
+        if (!status.isStarted() || !watch.haveStarted(pins.cpuByThread().keySet()))
+        {
+            return false;
+        }
+        try
+        {
+            pins.apply(watch::kernelId);
+        }
+        catch (final ConfigurationException ex)
+        {
+            NodeLog.LOG.error("{}; the node continues unpinned", ex.getMessage());
+        }
+        return true;
+    }
+
     private void watchAgents()
     {
+        boolean isPinned = false;
         while (!isClosing && !hasFailed())
         {
+            isPinned = isPinned || pinAgents();
             final String ended = watch.findEnded();
             if (null != ended && !isClosing)
             {

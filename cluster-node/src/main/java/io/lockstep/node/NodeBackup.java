@@ -105,7 +105,7 @@ public final class NodeBackup
         return new NodeConfiguration(
             node.members().size(), members, folder, node.aeronDirectoryName() + "-backup", node.profile(),
             node.idleMode(), node.groupCommit(), node.datagramBytes(), node.httpHost(), 0, node.principalsFile(),
-            NodeConfiguration.Upkeep.NONE, node.peers());
+            NodeConfiguration.Upkeep.NONE, NodeConfiguration.Tuning.NONE, node.peers());
     }
 
     private static int findPorts(final String host)

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  * @param httpPort the status server's port; 0 for an ephemeral port.
  * @param principalsFile lists the principals that may connect.
  * @param upkeep the snapshot schedule and event retention.
+ * @param tuning the settings that affect only latency.
  * @param peers the start condition and the leader timeout.
  */
 public record NodeConfiguration(
@@ -45,6 +46,7 @@ public record NodeConfiguration(
     int httpPort,
     Path principalsFile,
     Upkeep upkeep,
+    Tuning tuning,
     Peers peers)
 {
     /** All configuration keys of a node. */
@@ -72,6 +74,14 @@ public record NodeConfiguration(
     private static final Setting<Long> GROUP_COMMIT = KEYS.add("group.commit.ms", Rule.number(0, 50, "ms"), "0",
         "with idle=backoff, the leader replicates and fsyncs overlapping commands once per interval, which saves " +
         "processor time and adds latency; a lone command never waits");
+    private static final Setting<Threading> THREADING = KEYS.add("threading", Rule.choice(Threading.class), "shared",
+        "shared runs the node on four agent threads; dedicated uses eight, and needs an idle strategy other than " +
+        "backoff");
+    private static final Setting<CpuPins> CPU_PINS = KEYS.addOptional(
+        "cpu.pins", Rule.of("a list of thread:cpu, with each thread once", CpuPins::parse), "none",
+        "CPUs of the agent threads, such as consensus-module:2,exchange-service:3; needs Linux and taskset");
+    private static final Setting<Long> WARM_UP = KEYS.add("warm.up.ms", Rule.number(0, 60_000, "ms"), "300",
+        "longest time for which a starting node runs every kind of command through a scratch core; 0 for none");
     private static final Setting<Long> DATAGRAM_BYTES = KEYS.add(
         "datagram.bytes", Rule.of("a multiple of 32 from 1408 to 65504", NodeConfiguration::datagramBytes), "1408",
         "Aeron's MTU: 1408 fits Ethernet; 8192 fits jumbo frames and nodes that share a machine, and raises " +
@@ -110,6 +120,36 @@ public record NodeConfiguration(
      */
     public record Peers(int required, Duration leaderTimeout)
     {
+    }
+
+    /**
+     * Settings that affect only latency.
+     *
+     * @param warmUp the time limit of the JIT warm-up; zero for none.
+     */
+    public record Tuning(Threading threading, CpuPins cpuPins, Duration warmUp)
+    {
+        /** Shared threads, no pinning and no warm-up. */
+        public static final Tuning NONE = new Tuning(Threading.SHARED, CpuPins.NONE, Duration.ZERO);
+
+        private static Tuning of(final SettingValues values)
+        {
+            final Threading threading = values.get(THREADING);
+            if (Threading.DEDICATED == threading && IdleMode.BACKOFF == values.get(IDLE))
+            {
+                throw values.error(THREADING, "dedicated needs " + IDLE.name() + "=park, yield or spin, not backoff");
+            }
+            final CpuPins pins = null == values.get(CPU_PINS) ? CpuPins.NONE : values.get(CPU_PINS);
+            for (final String thread : pins.cpuByThread().keySet())
+            {
+                if (!threading.threadNames().contains(thread))
+                {
+                    throw values.error(CPU_PINS,
+                        "must name threads among " + String.join(", ", threading.threadNames()) + ", not " + thread);
+                }
+            }
+            return new Tuning(threading, pins, Duration.ofMillis(values.get(WARM_UP)));
+        }
     }
 
     /**
@@ -234,6 +274,7 @@ public record NodeConfiguration(
             null == httpPort ? basePort + HTTP_OFFSET : httpPort.intValue(),
             values.get(PRINCIPALS_FILE).toAbsolutePath(),
             Upkeep.of(values),
+            Tuning.of(values),
             new Peers(
                 requiredPeers(values, members.size() - 1, null == httpPort || basePort + HTTP_OFFSET == httpPort),
                 Duration.ofMillis(values.get(LEADER_TIMEOUT))));

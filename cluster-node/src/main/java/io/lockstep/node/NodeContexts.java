@@ -45,6 +45,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -156,8 +157,11 @@ final class NodeContexts implements StorageContext
     MediaDriver.Context mediaDriver()
     {
         final MediaDriver.Context context = new MediaDriver.Context()
-            .threadingMode(ThreadingMode.SHARED)
+            .threadingMode(isDedicated() ? ThreadingMode.DEDICATED : ThreadingMode.SHARED)
             .sharedThreadFactory(watch.threadFactory("media-driver"))
+            .conductorThreadFactory(watch.threadFactory("media-driver"))
+            .senderThreadFactory(watch.threadFactory("sender"))
+            .receiverThreadFactory(watch.threadFactory("receiver"))
             .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10));
         final IdleStrategy idleStrategy =
             configuration.idleMode().strategy(() -> wakeupGroup.configure(context).sharedIdleStrategy());
@@ -167,6 +171,10 @@ final class NodeContexts implements StorageContext
             .dirDeleteOnShutdown(true)
             .epochClock(SlewedClock.INSTANCE)
             .sharedIdleStrategy(setupResender.runWith(idleStrategy))
+            // Dedicated threads can share one strategy, because all but backoff are stateless.
+            .conductorIdleStrategy(idleStrategy)
+            .senderIdleStrategy(setupResender.runWith(idleStrategy))
+            .receiverIdleStrategy(idleStrategy)
             .sendChannelEndpointSupplier(setupResender::newEndpoint)
             .mtuLength(configuration.datagramBytes())
             .ipcTermBufferLength(IPC_TERM_LENGTH)
@@ -179,6 +187,11 @@ final class NodeContexts implements StorageContext
             .terminationHook(terminationHook);
     }
 
+    private boolean isDedicated()
+    {
+        return Threading.DEDICATED == configuration.tuning().threading();
+    }
+
     static int maxReplays(final long sharedMemoryBytes)
     {
         return (int)Math.max(MIN_REPLAYS, Math.min(MAX_REPLAYS, sharedMemoryBytes / SHARED_BYTES_PER_REPLAY));
@@ -187,6 +200,8 @@ final class NodeContexts implements StorageContext
     Archive.Context archive()
     {
         final Archive.Context context = new Archive.Context();
+        final Supplier<IdleStrategy> idleStrategy =
+            () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
             .aeronDirectoryName(configuration.aeronDirectoryName())
             .archiveDir(archiveDir)
@@ -200,10 +215,13 @@ final class NodeContexts implements StorageContext
                 .credentialsSupplier(principals.nodeCredentials()))
             .authenticatorSupplier(() -> new ChallengeAuthenticator(principals))
             .authorisationServiceSupplier(() -> ArchiveAuthorisation.INSTANCE)
-            .threadingMode(ArchiveThreadingMode.SHARED)
+            .threadingMode(isDedicated() ? ArchiveThreadingMode.DEDICATED : ArchiveThreadingMode.SHARED)
             .threadFactory(watch.threadFactory("archive"))
-            .idleStrategySupplier(() ->
-                configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context)))
+            .recorderThreadFactory(watch.threadFactory("recorder"))
+            .replayerThreadFactory(watch.threadFactory("replayer"))
+            .idleStrategySupplier(idleStrategy)
+            .recorderIdleStrategySupplier(idleStrategy)
+            .replayerIdleStrategySupplier(idleStrategy)
             .fileSyncLevel(configuration.profile().fileSyncLevel())
             .catalogFileSyncLevel(configuration.profile().fileSyncLevel())
             .recordChecksum(Checksums.crc32c())

@@ -63,6 +63,7 @@ final class NodeProcess
             final NodeConfiguration configuration = NodeConfiguration.read(Path.of(args[0]));
             QuarantineMarker.check(configuration.dataDir());
             MemoryEstimator.warnings().forEach(NodeLog.LOG::warn);
+            ExchangeNode.warmUp(configuration);
             return ElectionJoinGate.pass(configuration, isStopping::get) ? runNode(configuration, barrier) : CLEAN;
         }
         catch (final ConfigurationException ex)

@@ -12,7 +12,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.lockstep.aeronpatch.DeadlineTimerService;
 import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
-import io.lockstep.service.ExchangeClusteredService;
+import io.lockstep.service.DeferringService;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.time.Duration;
@@ -140,9 +140,9 @@ final class NodeWakeups
 
     IdleStrategy service(final ClusteredService clusteredService)
     {
-        if (clusteredService instanceof ExchangeClusteredService exchange)
+        if (clusteredService instanceof DeferringService deferring)
         {
-            service.timeoutNs(() -> exchange.hasUnsentOutput() ? RETRY_NS : Long.MAX_VALUE);
+            service.timeoutNs(() -> deferring.hasUnsentOutput() ? RETRY_NS : Long.MAX_VALUE);
         }
         return service.onWork((workCount) ->
         {

@@ -32,7 +32,7 @@ class Egress
         this.cluster = cluster;
     }
 
-    /** Whether this node sends replies. Only the leader does, so followers need not encode any. */
+    /** Whether this node sends replies. Only the leader does. */
     boolean isSending()
     {
         return Cluster.Role.LEADER == cluster.role();

@@ -63,6 +63,8 @@ final class ExecutionReportPublisher implements ExchangeEvents
     private static final int REPORT_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.BLOCK_LENGTH;
     private static final long NO_ORDER = 0;
+    /** A follower encodes and drops the reports of one command in this many, so that it is warm when it leads. */
+    private static final int FOLLOWER_SAMPLE_INTERVAL = 17;
 
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder();
@@ -77,7 +79,9 @@ final class ExecutionReportPublisher implements ExchangeEvents
     private long lastCommandOrderId;
     private long keptBackOrderId;
     private long clusterTimeNs;
+    private int commandCount;
     private boolean isSending;
+    private boolean isEncoding;
     private boolean isKeptBack;
 
     ExecutionReportPublisher(
@@ -100,6 +104,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         lastCommandOrderId = NO_ORDER;
         isKeptBack = false;
         isSending = egress.isSending();
+        isEncoding = isSending || 0 == ++commandCount % FOLLOWER_SAMPLE_INTERVAL;
     }
 
     /** Call this after the events caused by advancing the time. Later reports are replies to the command. */
@@ -156,7 +161,15 @@ final class ExecutionReportPublisher implements ExchangeEvents
         {
             isKeptBack = false;
             keptBack.putByte(LAST_OF_COMMAND_OFFSET, (byte)lastOfCommand.value());
-            egress.send(commander, keptBack, REPORT_LENGTH);
+            send(commander, keptBack);
+        }
+    }
+
+    private void send(final ConnectedSession session, final ExpandableArrayBuffer encoded)
+    {
+        if (isSending)
+        {
+            egress.send(session, encoded, REPORT_LENGTH);
         }
     }
 
@@ -177,7 +190,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
     @Override
     public void onOrderPending(final Order order, final long accountSeq)
     {
-        if (isSending)
+        if (isEncoding)
         {
             encode(order, accountSeq, ExecType.NEW, order.status());
             report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
@@ -201,7 +214,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         {
             commandOrderId = order.orderId();
         }
-        if (isSending)
+        if (isEncoding)
         {
             encode(order, accountSeq, ExecType.NEW, order.status());
             report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
@@ -224,7 +237,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         {
             commandOrderId = order.orderId();
         }
-        if (isSending)
+        if (isEncoding)
         {
             final ExecType execType = OrderStatus.CANCELED == status ? ExecType.CANCELED : ExecType.EXPIRED;
             encode(order, accountSeq, execType, status);
@@ -247,7 +260,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         {
             commandOrderId = order.orderId();
         }
-        if (isSending)
+        if (isEncoding)
         {
             encode(order, accountSeq, ExecType.REPLACED, order.status());
             report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
@@ -264,7 +277,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         final Order order, final Order replaced, final long accountSeq, final int holdAsset, final BalanceLeg after)
     {
         commandOrderId = order.orderId();
-        if (isSending)
+        if (isEncoding)
         {
             encode(order, accountSeq, ExecType.REPLACED, OrderStatus.NEW);
             report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
@@ -277,7 +290,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         final Order order, final long accountSeq, final int holdAsset, final long addedAmount, final BalanceLeg after)
     {
         commandOrderId = order.orderId();
-        if (isSending)
+        if (isEncoding)
         {
             encode(order, accountSeq, ExecType.REPLACED, order.status());
             report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
@@ -288,7 +301,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
     @Override
     public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
     {
-        if (isSending)
+        if (isEncoding)
         {
             encode(order, accountSeq, ExecType.TRIGGERED, order.status());
             report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
@@ -299,7 +312,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
     @Override
     public void onTrade(final Trade trade)
     {
-        if (isSending)
+        if (isEncoding)
         {
             encodeFill(trade, trade.buyer());
             route(trade.buyer());
@@ -388,7 +401,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
             final ConnectedSession trader = traders.get(i);
             if (trader != commander && trader.principal().tradesFor(order.accountId()))
             {
-                egress.send(trader, buffer, REPORT_LENGTH);
+                send(trader, buffer);
             }
         }
     }

@@ -78,7 +78,8 @@ class NodeConfigurationTest
         "cluster.members, 'a:70000'", "data.dir, ''", "principals.file, ' '", "profile, slow", "idle, sleep",
         "datagram.bytes, 1407", "datagram.bytes, 65505", "datagram.bytes, 1410", "datagram.bytes, 8k",
         "http.port, 65536", "snapshot.interval.minutes, -1", "snapshot.interval.minutes, 1h", "start.requires.peers, 3",
-        "nodeid, 1"})
+        "nodeid, 1", "threading, dedicated", "cpu.pins, sender:1", "cpu.pins, archive", "cpu.pins, archive:-1",
+        "cpu.pins, 'archive:1,archive:2'", "warm.up.ms, 60001"})
     void shouldNameTheKeyThatIsWrong(final String key, final String value)
     {
         final Properties properties = minimal();

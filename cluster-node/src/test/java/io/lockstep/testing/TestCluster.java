@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -41,6 +42,7 @@ public final class TestCluster implements AutoCloseable
     private final MediaDriver clientDriver;
     private NodeConfiguration.Upkeep upkeep = NodeConfiguration.Upkeep.NONE;
     private String datagramBytes = "1408";
+    private Map<String, String> moreKeys = Map.of();
     private String profile = "fast";
     private String leaderTimeoutMs = "1000";
 
@@ -159,7 +161,7 @@ public final class TestCluster implements AutoCloseable
         return new NodeConfiguration(
             read.nodeId(), read.members(), read.dataDir(), read.aeronDirectoryName(), read.profile(),
             read.idleMode(), read.groupCommit(), read.datagramBytes(), read.httpHost(), read.httpPort(),
-            read.principalsFile(), upkeep, read.peers());
+            read.principalsFile(), upkeep, read.tuning(), read.peers());
     }
 
     /**
@@ -216,6 +218,12 @@ public final class TestCluster implements AutoCloseable
         datagramBytes = Integer.toString(bytes);
     }
 
+    /** Sets further configuration keys for the nodes that are started from now on. */
+    public void configure(final Map<String, String> keys)
+    {
+        moreKeys = keys;
+    }
+
     /**
      * @param nodeId of a node.
      * @return its configuration.
@@ -236,6 +244,7 @@ public final class TestCluster implements AutoCloseable
         properties.setProperty("datagram.bytes", datagramBytes);
         properties.setProperty("leader.timeout.ms", leaderTimeoutMs);
         properties.setProperty("principals.file", principalsFile.toString());
+        properties.putAll(moreKeys);
         return properties;
     }
 

@@ -29,7 +29,7 @@ public final class VerdictLog
 
     private final int capacity;
     private final long retentionNs;
-    /** Allocated on the first verdict, because many logs stay empty. */
+    /** Null until {@link #allocate}. */
     private OffHeapMemory records;
     private OffHeapMemory buckets;
     /**
@@ -63,14 +63,20 @@ public final class VerdictLog
         return oldestClusterTimeNs < nowNs - retentionNs;
     }
 
-    public void add(final Verdict verdict)
+    /** Allocates the memory now, which takes milliseconds. Otherwise the first verdict does. */
+    public void allocate()
     {
-        Invariants.require(!isFull(), "room for a verdict was made");
         if (null == records)
         {
             records = new OffHeapMemory((long)capacity * RECORD_LENGTH);
             buckets = new OffHeapMemory((long)capacity * Long.BYTES).clear();
         }
+    }
+
+    public void add(final Verdict verdict)
+    {
+        Invariants.require(!isFull(), "room for a verdict was made");
+        allocate();
         final long at = offset(tail);
         final long bucket = bucket(verdict.key);
         records.putLong(at + PREVIOUS, buckets.getLong(bucket));
