@@ -9,6 +9,7 @@
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>engines</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>market</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>settlement-bridge</artifactId></dependency>

@@ -1,13 +1,18 @@
 package io.lockstep.benchmarks.cluster;
 
+import io.lockstep.node.ExchangeNode;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,12 +32,18 @@ final class BenchCluster implements AutoCloseable
     /** The clustered service that the nodes run. */
     enum Kind
     {
-        EXCHANGE,
         /** {@link EchoService}. */
-        ECHO
+        ECHO,
+        EXCHANGE,
+        /** The exchange of another checkout. */
+        BASELINE,
+        /** The exchange inside a {@link TracedService}. */
+        TRACED
     }
 
-    private static final int NODES = 3;
+    static final List<Integer> NODE_IDS = List.of(0, 1, 2);
+
+    private static final int HTTP_OFFSET = 6;
     private static final int PORTS_PER_NODE = 10;
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
@@ -46,8 +57,8 @@ final class BenchCluster implements AutoCloseable
     private final Thread endAtExit = new Thread(this::end, "end-nodes");
     private boolean hasEnded;
 
-    /** Starts the nodes. {@code settings} holds extra lines for each node's configuration file. */
-    BenchCluster(final Kind kind, final String settings) throws IOException
+    /** Starts the nodes. */
+    BenchCluster(final Kind kind, final ClusterSettings settings) throws IOException
     {
         dir = Files.createTempDirectory("lockstep-bench-");
         final Path memory = Path.of("/dev/shm");
@@ -57,9 +68,9 @@ final class BenchCluster implements AutoCloseable
         try
         {
             final Path principals = writeKeys();
-            for (int i = 0; i < NODES; i++)
+            for (final int nodeId : NODE_IDS)
             {
-                start(kind, i, settings, principals);
+                start(kind, nodeId, settings, principals);
             }
         }
         catch (final IOException | RuntimeException ex)
@@ -90,7 +101,7 @@ final class BenchCluster implements AutoCloseable
     }
 
     private synchronized void start(
-        final Kind kind, final int nodeId, final String settings, final Path principals) throws IOException
+        final Kind kind, final int nodeId, final ClusterSettings settings, final Path principals) throws IOException
     {
         if (hasEnded)
         {
@@ -104,31 +115,83 @@ final class BenchCluster implements AutoCloseable
             principals.file=%s
             snapshot.interval.minutes=0
             %s""".formatted(
-            nodeId, members(), dir.resolve("node" + nodeId), shared.resolve("node" + nodeId), principals, settings));
+            nodeId, members(), dir.resolve("node" + nodeId), shared.resolve("node" + nodeId), principals,
+            settings.nodeLines(kind)));
         final List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-Xms512m", "-Xmx1g", "-cp", System.getProperty("java.class.path"),
-            BenchNode.class.getName(), config.toString(), kind.name()));
+        command.addAll(List.of("-Xms512m", "-Xmx1g", "-cp"));
+        command.addAll(Kind.BASELINE == kind ?
+            List.of(settings.baseline().classpath(), ExchangeNode.class.getName(), config.toString()) :
+            List.of(System.getProperty("java.class.path"), BenchNode.class.getName(), config.toString(), kind.name(),
+            traceFile(nodeId).toString()));
         processes.add(new ProcessBuilder(command)
             .redirectErrorStream(true)
-            .redirectOutput(dir.resolve("node" + nodeId + ".log").toFile())
+            .redirectOutput(logFile(nodeId).toFile())
             .start());
     }
 
     private String members()
     {
-        return nodes().stream().map((id) -> HOST + ':' + port(id)).collect(Collectors.joining(","));
+        return NODE_IDS.stream().map((id) -> HOST + ':' + port(id)).collect(Collectors.joining(","));
     }
 
     String ingressEndpoints()
     {
-        return nodes().stream().map((id) -> id + "=" + HOST + ':' + (port(id) + 2)).collect(Collectors.joining(","));
+        return NODE_IDS.stream().map((id) -> id + "=" + HOST + ':' + (port(id) + 2)).collect(Collectors.joining(","));
     }
 
-    private static List<Integer> nodes()
+    private Path logFile(final int nodeId)
     {
-        return List.of(0, 1, 2);
+        return dir.resolve("node" + nodeId + ".log");
+    }
+
+    private Path traceFile(final int nodeId)
+    {
+        return dir.resolve("node" + nodeId + ".jfr");
+    }
+
+    /** The first node's output, which explains a failed start. */
+    String logs() throws IOException
+    {
+        return Files.readString(logFile(0));
+    }
+
+    long pid(final int nodeId)
+    {
+        return processes.get(nodeId).pid();
+    }
+
+    int leaderId() throws IOException
+    {
+        for (final int nodeId : NODE_IDS)
+        {
+            final URI status = URI.create("http://" + HOST + ':' + (port(nodeId) + HTTP_OFFSET) + "/status");
+            try (InputStream page = status.toURL().openConnection(Proxy.NO_PROXY).getInputStream())
+            {
+                if (new String(page.readAllBytes(), StandardCharsets.UTF_8).contains("\"role\":\"LEADER\""))
+                {
+                    return nodeId;
+                }
+            }
+        }
+        throw new IOException("no node is the leader");
+    }
+
+    void kill(final int nodeId)
+    {
+        processes.get(nodeId).destroyForcibly().onExit().join();
+    }
+
+    /** Ends the traced nodes, and returns their recordings by node id. */
+    List<Path> finishTraces() throws IOException
+    {
+        for (final Process node : processes)
+        {
+            node.getOutputStream().close();
+        }
+        processes.forEach((node) -> node.onExit().join());
+        return NODE_IDS.stream().map(this::traceFile).toList();
     }
 
     private int port(final int nodeId)
@@ -157,7 +220,7 @@ final class BenchCluster implements AutoCloseable
 
     private static int findPorts()
     {
-        final int block = NODES * PORTS_PER_NODE;
+        final int block = NODE_IDS.size() * PORTS_PER_NODE;
         int port;
         do
         {

@@ -2,11 +2,11 @@ package io.lockstep.benchmarks.cluster;
 
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;
-import io.lockstep.service.ExchangeClusteredService;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /**
  * The main class of a benchmark node, which runs the exchange or {@link EchoService}. It exits when its standard input
@@ -18,13 +18,26 @@ final class BenchNode
     {
     }
 
-    /** The arguments are the node's configuration file and a {@link BenchCluster.Kind}. */
+    /** The arguments are the node's configuration file, a {@link BenchCluster.Kind}, and the file for a trace. */
     public static void main(final String[] args) throws IOException
     {
-        final boolean isEcho = BenchCluster.Kind.ECHO == BenchCluster.Kind.valueOf(args[1]);
-        ExchangeNode.launch(NodeConfiguration.read(Path.of(args[0])),
-            (status) -> isEcho ? new EchoService() : new ExchangeClusteredService(status));
+        final NodeConfiguration configuration = NodeConfiguration.read(Path.of(args[0]));
+        final BenchCluster.Kind kind = BenchCluster.Kind.valueOf(args[1]);
+        final FlightTrace trace = BenchCluster.Kind.TRACED == kind ? new FlightTrace() : null;
+        if (BenchCluster.Kind.ECHO == kind)
+        {
+            ExchangeNode.launch(configuration, (status) -> new EchoService());
+        }
+        else
+        {
+            ExchangeNode.warmUp(configuration);
+            ExchangeNode.launchWrapped(configuration, null == trace ? UnaryOperator.identity() : TracedService::new);
+        }
         System.in.transferTo(OutputStream.nullOutputStream());
+        if (null != trace)
+        {
+            trace.finish(Path.of(args[2]));
+        }
         Runtime.getRuntime().halt(0);
     }
 }

@@ -72,6 +72,20 @@ final class ClosedLoopRun implements CommandOutcomeListener
             latencies, answered * 1e9 / (nowNs - startNs), lost + inFlight, transport.resendCount() - resendsBefore);
     }
 
+    /** Sends one order, and waits for its last response. The transport must have begun a run with this listener. */
+    void roundTrip()
+    {
+        send(clock.nanoTime());
+        while (inFlight > 0)
+        {
+            idle.idle(transport.poll());
+        }
+        if (lost > 0)
+        {
+            throw new IllegalStateException("an order was rejected or not answered");
+        }
+    }
+
     private boolean send(final long nowNs)
     {
         final ScheduledCommand command = free.isEmpty() ? new ScheduledCommand() : free.pop();

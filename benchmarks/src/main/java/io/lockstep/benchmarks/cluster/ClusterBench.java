@@ -1,36 +1,25 @@
 package io.lockstep.benchmarks.cluster;
 
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.lockstep.benchmarks.cluster.BenchCluster.Kind;
+import io.lockstep.benchmarks.compare.Baseline;
 import io.lockstep.benchmarks.load.LatencyPlot;
-import io.lockstep.benchmarks.load.LoadPlan;
-import io.lockstep.benchmarks.load.LoadResult;
-import io.lockstep.benchmarks.load.LoadRun;
-import io.lockstep.benchmarks.load.OrderEventListener;
-import io.lockstep.benchmarks.load.OrderTransport;
-import io.lockstep.benchmarks.load.SbeSetup;
-import io.lockstep.benchmarks.load.SbeTransport;
-import io.lockstep.client.ExchangeClient;
-import org.HdrHistogram.Histogram;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.concurrent.YieldingIdleStrategy;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Consumer;
 
 /**
  * Benchmarks three exchange nodes against three nodes that only echo, in interleaved rounds with the same client and
@@ -44,34 +33,6 @@ import java.util.function.ToDoubleFunction;
         "The rounds are interleaved on this machine, without gateway and stores, in a temporary directory."})
 public final class ClusterBench implements Callable<Integer>
 {
-    /** A load level: closed loop with {@code inFlight} orders, or open loop at {@code ratePerSecond}. */
-    private enum Load
-    {
-        ONE("one order in flight", 1, 0),
-        SLOW("1,000 orders/s", 0, 1_000),
-        FAST("10,000 orders/s", 0, 10_000),
-        MOST("512 orders in flight", 512, 0);
-
-        private final String text;
-        private final int inFlight;
-        private final long ratePerSecond;
-
-        Load(final String text, final int inFlight, final long ratePerSecond)
-        {
-            this.text = text;
-            this.inFlight = inFlight;
-            this.ratePerSecond = ratePerSecond;
-        }
-    }
-
-    private static final int ACCOUNTS = 100;
-    private static final long FIRST_ACCOUNT_ID = 400_001;
-    private static final long FUNDED_ORDERS = 20_000_000;
-    private static final int WARM_UP_IN_FLIGHT = 512;
-    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final double MICRO_NS = 1_000;
-
     @Option(names = "--profile", defaultValue = "fast", paramLabel = "fast|durable",
         description = "Durability profile of the nodes (default: ${DEFAULT-VALUE}).")
     private String profile;
@@ -96,6 +57,16 @@ public final class ClusterBench implements Callable<Integer>
         description = "Duration of each measurement, in seconds (default: ${DEFAULT-VALUE}).")
     private long durationS;
 
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A further configuration key of the nodes.")
+    private final Map<String, String> overrides = new LinkedHashMap<>();
+
+    @Option(names = "--baseline", paramLabel = "DIR", description = Baseline.HELP)
+    private Path baselineDir;
+
+    @Option(names = "--causes",
+        description = "Instead of the rounds, trace one, and split the orders above p99 by stage, cause and thread.")
+    private boolean isTracing;
+
     @Option(names = "--plot", paramLabel = "FILE",
         description = "Write an SVG of the latency at 10,000 orders/s, by percentile.")
     private Path plotFile;
@@ -103,182 +74,78 @@ public final class ClusterBench implements Callable<Integer>
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean isHelp;
 
-    private final Map<Kind, Map<Load, List<BenchResult>>> results = new EnumMap<>(Kind.class);
+    @Spec
+    private CommandSpec spec;
 
-    private ClusterBench()
+    private final PrintStream out;
+
+    ClusterBench(final PrintStream out)
     {
+        this.out = out;
     }
 
     /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
-        System.exit(new CommandLine(new ClusterBench()).execute(args));
+        System.exit(new CommandLine(new ClusterBench(System.out)).execute(args));
     }
 
     @Override
     public Integer call() throws IOException
     {
-        for (final Kind kind : Kind.values())
+        if (rounds < 1 || durationS < 1 || warmUpS < 0)
         {
-            results.put(kind, new EnumMap<>(Load.class));
+            throw new ParameterException(spec.commandLine(), "--rounds and --duration must be at least 1, and " +
+                "--warm-up at least 0, not " + rounds + ", " + durationS + " and " + warmUpS);
         }
+        final ClusterSettings settings = new ClusterSettings(profile, idle, datagramBytes, overrides,
+            null == baselineDir ? null : Baseline.of(baselineDir, "benchmarks", rounds, spec.commandLine()));
+        final String heading = "three nodes, " + profile + ", " + idle + ", datagrams of " + datagramBytes +
+            " bytes, " + Runtime.getRuntime().availableProcessors() + " cores, Java " + Runtime.version().feature();
+        if (isTracing)
+        {
+            System.err.println("tracing one round");
+            out.println(heading + ", traced\n");
+            SlowOrderTracer.run(settings, warmUpS, durationS, out);
+            return 0;
+        }
+        final ClusterReport report = new ClusterReport(settings.isSleeping());
         for (int round = 1; round <= rounds; round++)
         {
-            for (final Kind kind : Kind.values())
+            for (final Kind kind : EnumSet.range(Kind.ECHO, null == baselineDir ? Kind.EXCHANGE : Kind.BASELINE))
             {
                 System.err.println("round " + round + " of " + rounds + ": " + kind.name().toLowerCase(Locale.ROOT));
-                measure(kind);
+                report.addRound(kind, measure(kind, settings));
             }
         }
-        print();
+        out.println(heading + ", medians of " + rounds + " rounds, lost or sent again: " + report.lost() + '\n');
+        report.print(out);
+        report.regressions().forEach((figure) -> out.println("worse than the baseline: " + figure));
         if (null != plotFile)
         {
-            final LatencyPlot plot = new LatencyPlot(Load.FAST.text + ", three nodes, " + profile + ", " + idle);
-            plot.add("exchange", merged(Kind.EXCHANGE));
-            plot.add("echo", merged(Kind.ECHO));
+            final LatencyPlot plot = new LatencyPlot(BenchLoad.FAST.text + ", three nodes, " + profile + ", " + idle);
+            plot.add("exchange", report.merged(Kind.EXCHANGE, BenchLoad.FAST));
+            plot.add("echo", report.merged(Kind.ECHO, BenchLoad.FAST));
             plot.write(plotFile);
         }
-        return 0 == lost() ? 0 : 1;
+        return 0 == report.lost() && report.regressions().isEmpty() ? 0 : 1;
     }
 
-    private void measure(final Kind kind) throws IOException
+    private Map<BenchLoad, BenchResult> measure(final Kind kind, final ClusterSettings settings) throws IOException
     {
-        try (BenchCluster cluster = new BenchCluster(kind,
-            "profile=" + profile + "\nidle=" + idle + "\ndatagram.bytes=" + datagramBytes + '\n');
-            MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
-                .aeronDirectoryName(cluster.clientDriver().toString())
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(newIdleStrategy())
-                .mtuLength(datagramBytes));
-            SbeSetup setup = new SbeSetup(context(cluster, driver), FIRST_ACCOUNT_ID, ACCOUNTS))
+        final Map<BenchLoad, BenchResult> results = new EnumMap<>(BenchLoad.class);
+        try (BenchSession session = new BenchSession(kind, settings))
         {
-            setup.begin(1);
-            setup.create();
-            setup.fund("bench", FUNDED_ORDERS);
-            try (OrderTransport transport = new SbeTransport(context(cluster, driver), FIRST_ACCOUNT_ID))
-            {
-                closed(transport, WARM_UP_IN_FLIGHT, "warm", warmUpS);
-                flushFiles(transport);
-                for (final Load load : Load.values())
-                {
-                    results.get(kind).computeIfAbsent(load, (key) -> new ArrayList<>())
-                        .add(run(transport, load, cluster));
-                }
-            }
+            final Consumer<BenchLoad> run =
+                (load) -> results.put(load, session.run(session.transport(), load, durationS));
+            run.accept(BenchLoad.FIRST);
+            session.warmUp(warmUpS);
+            BenchLoad.LIGHT.forEach(run);
+            run.accept(BenchLoad.MOST);
+            session.warmUp(0);
+            session.failOver();
+            run.accept(BenchLoad.FAIL_OVER);
         }
-    }
-
-    /** Flushes the warm-up's dirty pages, whose write-back would disturb the first measurements. */
-    private static void flushFiles(final OrderTransport transport) throws IOException
-    {
-        final Process sync = new ProcessBuilder("sync").redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        while (sync.isAlive())
-        {
-            transport.poll();
-            Thread.yield();
-        }
-    }
-
-    private static ExchangeClient.Context context(final BenchCluster cluster, final MediaDriver driver)
-    {
-        return new ExchangeClient.Context()
-            .ingressEndpoints(cluster.ingressEndpoints())
-            .aeronDirectoryName(driver.aeronDirectoryName())
-            .keyFile(cluster.keyFile())
-            .connectTimeoutNs(CONNECT_TIMEOUT_NS)
-            .replyTimeoutNs(ANSWER_TIMEOUT_NS);
-    }
-
-    private boolean isSleeping()
-    {
-        return !"yield".equals(idle) && !"spin".equals(idle);
-    }
-
-    private IdleStrategy newIdleStrategy()
-    {
-        return isSleeping() ?
-            new BackoffIdleStrategy(10, 1, TimeUnit.MICROSECONDS.toNanos(50), TimeUnit.MICROSECONDS.toNanos(250)) :
-            YieldingIdleStrategy.INSTANCE;
-    }
-
-    private BenchResult run(final OrderTransport transport, final Load load, final BenchCluster cluster)
-    {
-        final ThreadCpuSample before = cluster.threadTimes();
-        final long startNs = System.nanoTime();
-        final BenchResult result =
-            load.inFlight > 0 ? closed(transport, load.inFlight, load.name(), durationS) : open(transport, load);
-        final double orders = result.ratePerSecond() * (System.nanoTime() - startNs) / TimeUnit.SECONDS.toNanos(1);
-        return result.withBusiestNs(cluster.threadTimes().busiestNs(before) / orders);
-    }
-
-    private BenchResult closed(
-        final OrderTransport transport, final int inFlight, final String runId, final long seconds)
-    {
-        return new ClosedLoopRun(inFlight, ACCOUNTS, transport, SystemNanoClock.INSTANCE, newIdleStrategy())
-            .run(runId, TimeUnit.SECONDS.toNanos(seconds), ANSWER_TIMEOUT_NS);
-    }
-
-    private BenchResult open(final OrderTransport transport, final Load load)
-    {
-        final LoadPlan plan = new LoadPlan(load.name(), load.ratePerSecond, TimeUnit.SECONDS.toNanos(1),
-            TimeUnit.SECONDS.toNanos(durationS), ACCOUNTS, 0, 0, ANSWER_TIMEOUT_NS);
-        final LoadResult result = new LoadRun(
-            plan, System.nanoTime(), transport, SystemNanoClock.INSTANCE, newIdleStrategy(), OrderEventListener.NONE)
-            .run();
-        return new BenchResult(result.ack, result.achievedRatePerSecond(),
-            result.unanswered + result.unsent + result.unknown + result.errors + result.rejected(), result.resends);
-    }
-
-    private Histogram merged(final Kind kind)
-    {
-        final Histogram all = new Histogram(3);
-        results.get(kind).get(Load.FAST).forEach((result) -> all.add(result.latencies()));
-        return all;
-    }
-
-    private long lost()
-    {
-        return results.values().stream().flatMap((loads) -> loads.values().stream()).flatMap(List::stream)
-            .mapToLong((result) -> result.lost() + result.resends()).sum();
-    }
-
-    private void print()
-    {
-        System.out.println("three nodes, " + profile + ", " + idle + ", datagrams of " + datagramBytes + " bytes, " +
-            Runtime.getRuntime().availableProcessors() + " cores, Java " + Runtime.version().feature() +
-            ", medians of " + rounds + " rounds, lost or sent again: " + lost());
-        System.out.println();
-        System.out.println("| | exchange | echo | ratio |");
-        System.out.println("|---|---|---|---|");
-        for (final Load load : Load.values())
-        {
-            row(load, "p50, µs", (result) -> result.latencies().getValueAtPercentile(50) / MICRO_NS);
-            row(load, "p99, µs", (result) -> result.latencies().getValueAtPercentile(99) / MICRO_NS);
-            if (0 == load.ratePerSecond)
-            {
-                row(load, "orders/s", BenchResult::ratePerSecond);
-            }
-        }
-        // With a core per thread, the busiest thread limits throughput. The figure is meaningless when threads spin or
-        // yield.
-        if (isSleeping())
-        {
-            row(Load.MOST, "busiest thread, ns an order", BenchResult::busiestNs);
-        }
-    }
-
-    private void row(final Load load, final String what, final ToDoubleFunction<BenchResult> value)
-    {
-        final double exchange = median(Kind.EXCHANGE, load, value);
-        final double echo = median(Kind.ECHO, load, value);
-        System.out.printf(Locale.ROOT,
-            "| %s: %s | %,.0f | %,.0f | %.2f |%n", load.text, what, exchange, echo, exchange / echo);
-    }
-
-    private double median(final Kind kind, final Load load, final ToDoubleFunction<BenchResult> value)
-    {
-        final double[] sorted = results.get(kind).get(load).stream().mapToDouble(value).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return results;
     }
 }

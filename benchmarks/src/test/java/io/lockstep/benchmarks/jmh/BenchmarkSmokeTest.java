@@ -1,6 +1,8 @@
 package io.lockstep.benchmarks.jmh;
 
+import io.lockstep.benchmarks.cluster.RoundTripBenchmark;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.openjdk.jmh.results.RunResult;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs every JMH benchmark once, too briefly to measure, so that a broken one fails the build. */
 class BenchmarkSmokeTest
@@ -51,7 +54,15 @@ class BenchmarkSmokeTest
     @TestFactory
     Stream<DynamicTest> shouldRun()
     {
-        return classes().stream().map((name) -> DynamicTest.dynamicTest(name, () -> run(name)));
+        return classes().stream().filter((name) -> !name.equals(RoundTripBenchmark.class.getName()))
+            .map((name) -> DynamicTest.dynamicTest(name, () -> run(name)));
+    }
+
+    @Test
+    @Tag("system")
+    void shouldRunThroughThreeNodes() throws RunnerException
+    {
+        run(RoundTripBenchmark.class.getName());
     }
 
     private static Set<String> classes()
@@ -88,6 +99,6 @@ class BenchmarkSmokeTest
             .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(expected, ran);
         results.forEach((result) ->
-            assertEquals(1, result.getPrimaryResult().getStatistics().getN(), result.getParams().id()));
+            assertTrue(result.getPrimaryResult().getStatistics().getN() > 0, result.getParams().id()));
     }
 }

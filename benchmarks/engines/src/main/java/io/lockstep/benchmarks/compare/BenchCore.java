@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +92,9 @@ public final class BenchCore implements Callable<Integer>
         "Folder for streams and results; default ${DEFAULT-VALUE}.")
     private Path work;
 
+    @Option(names = "--baseline", paramLabel = "DIR", description = "For the part throughput. " + Baseline.HELP)
+    private Path baselineDir;
+
     @Option(names = "--publish", paramLabel = "DIR", description =
         "Instead of measuring, write the stored results to performance.md and performance/ in DIR.")
     private Path published;
@@ -99,6 +103,7 @@ public final class BenchCore implements Callable<Integer>
     private CommandSpec spec;
 
     private final PrintStream out;
+    private final List<String> comparedStreams = new ArrayList<>();
 
     BenchCore(final PrintStream out)
     {
@@ -142,7 +147,11 @@ public final class BenchCore implements Callable<Integer>
         {
             report.write(published);
         }
-        return CommandLine.ExitCode.OK;
+        final int feature = feature();
+        final List<String> slower =
+            comparedStreams.stream().filter((stream) -> report.isSlowerThanBaseline(feature, stream)).toList();
+        slower.forEach((stream) -> out.println("worse than the baseline: " + stream));
+        return slower.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
     private void measure(final Results results) throws IOException
@@ -150,7 +159,9 @@ public final class BenchCore implements Callable<Integer>
         final int feature = feature();
         final EngineCommandFactory java =
             new EngineCommandFactory(javaHome.resolve("bin").resolve("java").toString(), feature,
-            exchangeCoreClasspath, Files.createDirectories(work.resolve("tmp").toAbsolutePath()));
+            exchangeCoreClasspath, Files.createDirectories(work.resolve("tmp").toAbsolutePath()),
+            null == baselineDir ? null :
+            Baseline.of(baselineDir, "benchmarks/engines", roundCount, spec.commandLine()));
         try (WorkloadRepository streams = new WorkloadRepository(java, work.resolve("streams"), given))
         {
             final MeasurementRunner measurements =
@@ -174,6 +185,10 @@ public final class BenchCore implements Callable<Integer>
         }
         for (final String stream : wanted(streams, streamsOf(part, streams)))
         {
+            if (Part.THROUGHPUT == part && null != baselineDir)
+            {
+                comparedStreams.add(stream);
+            }
             switch (part)
             {
                 case BALANCES -> measurements.balances(name, stream, work.resolve("balances.csv"));
@@ -195,11 +210,11 @@ public final class BenchCore implements Callable<Integer>
         };
     }
 
-    private static Engine[] enginesOf(final Part part)
+    private Engine[] enginesOf(final Part part)
     {
         return switch (part)
         {
-            case THROUGHPUT ->
+            case THROUGHPUT -> null != baselineDir ? new Engine[]{Engine.CORE, Engine.EXCHANGE_CORE, Engine.BASELINE} :
                 new Engine[]{Engine.CORE, Engine.EXCHANGE_CORE, Engine.CORE_ONE_BY_ONE, Engine.CORE_RANDOM_IDS};
             case SWEEP -> new Engine[]{Engine.CORE, Engine.EXCHANGE_CORE, Engine.CORE_UNHEARD};
             case BOOKS -> new Engine[]{Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE};

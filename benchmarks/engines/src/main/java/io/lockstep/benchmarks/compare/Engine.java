@@ -17,6 +17,8 @@ enum Engine
     CORE_UNHEARD(CoreMode.UNHEARD),
     /** Lockstep's core in {@link CoreMode#RECORDED}. */
     CORE_RECORDED(CoreMode.RECORDED),
+    /** The core of a {@link Baseline}, in {@link CoreMode#CORE}. */
+    BASELINE(CoreMode.CORE),
     /** exchange-core's risk engine and Direct order books, called in sequence on one thread. */
     EXCHANGE_CORE("inline"),
     /** exchange-core as released, with its Disruptor pipeline. */

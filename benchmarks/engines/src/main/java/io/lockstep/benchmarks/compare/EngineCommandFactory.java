@@ -21,16 +21,23 @@ final class EngineCommandFactory
     private final int feature;
     private final String exchangeCoreClasspath;
     private final Path temporary;
+    private final Baseline baseline;
 
     /**
      * @param java path of the java executable.
      * @param feature its feature release, such as 17.
      * @param exchangeCoreClasspath separate from Lockstep's class path.
      * @param temporary folder for recordings and journals, on the disk under test.
+     * @param baseline for {@link Engine#BASELINE}; null for none.
      */
     EngineCommandFactory(
-        final String java, final int feature, final String exchangeCoreClasspath, final Path temporary)
+        final String java,
+        final int feature,
+        final String exchangeCoreClasspath,
+        final Path temporary,
+        final Baseline baseline)
     {
+        this.baseline = baseline;
         this.java = java;
         this.feature = feature;
         this.exchangeCoreClasspath = exchangeCoreClasspath;
@@ -39,11 +46,21 @@ final class EngineCommandFactory
 
     List<String> ours(final String heap, final List<String> more, final String mainClass, final List<String> arguments)
     {
+        return lockstep(System.getProperty("java.class.path"), heap, more, mainClass, arguments);
+    }
+
+    private List<String> lockstep(
+        final String classpath,
+        final String heap,
+        final List<String> more,
+        final String mainClass,
+        final List<String> arguments)
+    {
         final List<String> command = base(heap);
         command.addAll(List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens=java.base/java.util.zip=ALL-UNNAMED", "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
         command.addAll(more);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+        command.addAll(List.of("-cp", classpath, mainClass));
         command.addAll(arguments);
         return command;
     }
@@ -60,6 +77,10 @@ final class EngineCommandFactory
     List<String> worker(final Engine engine, final String heap, final Path stream, final List<String> more)
     {
         final List<String> arguments = List.of(engine.mode, stream.toString());
+        if (Engine.BASELINE == engine)
+        {
+            return lockstep(baseline.classpath(), heap, more, CoreWorker.class.getName(), arguments);
+        }
         return engine.isOurs ? ours(heap, more, CoreWorker.class.getName(), arguments) : exchangeCore(heap, arguments);
     }
 

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Renders all stored results as a Markdown table and an SVG plot. A figure is the median over rounds. A ratio is the
@@ -56,6 +57,7 @@ final class Report
             rows(java, Part.THROUGHPUT, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
             rows(java, Part.THROUGHPUT, ", no prefetch", "cpu_ns", Engine.CORE_ONE_BY_ONE, Engine.EXCHANGE_CORE, table);
             rows(java, Part.THROUGHPUT, ", random ids", "cpu_ns", Engine.CORE_RANDOM_IDS, Engine.EXCHANGE_CORE, table);
+            rows(java, Part.THROUGHPUT, ", baseline", "cpu_ns", Engine.BASELINE, Engine.EXCHANGE_CORE, table);
             rows(java, Part.BOOKS, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
             rows(java, Part.JOURNAL, ", on disk", "wall_ns",
                 Engine.CORE_RECORDED, Engine.EXCHANGE_CORE_JOURNAL, table);
@@ -71,6 +73,14 @@ final class Report
             table.append('\n');
         }
         return table.toString();
+    }
+
+    /** Whether the core's throughput on a stream is below the baseline's beyond the noise. */
+    boolean isSlowerThanBaseline(final int java, final String stream)
+    {
+        final Function<Engine, RoundValues> times =
+            (engine) -> RoundValues.of(results.values(java, Part.THROUGHPUT.key(), stream, engine.key(), "cpu_ns"));
+        return times.apply(Engine.CORE).isClearlyAbove(times.apply(Engine.BASELINE));
     }
 
     private String machine(final int java, final String name)
@@ -94,9 +104,9 @@ final class Report
             if (!our.isEmpty() && !their.isEmpty())
             {
                 final RoundValues ratio = RoundValues.of(our).ratioOf(RoundValues.of(their));
-                table.append(String.format(Locale.ROOT, "| %s%s | %,.0f | %,.0f | **%.2f** (%.2f–%.2f) |%n",
+                table.append(String.format(Locale.ROOT, "| %s%s | %,.0f | %,.0f | %s |%n",
                     stream, suffix, RoundValues.of(our).median(), RoundValues.of(their).median(),
-                    ratio.median(), ratio.min(), ratio.max()));
+                    ratio.withSpread()));
             }
         }
     }

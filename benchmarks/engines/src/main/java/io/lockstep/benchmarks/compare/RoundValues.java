@@ -2,13 +2,16 @@ package io.lockstep.benchmarks.compare;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /** The values of one measurement, one per round and at least one. Immutable. */
-final class RoundValues
+public final class RoundValues
 {
+    private static final double TOLERANCE = 1.1;
+
     private final double[] values;
 
-    RoundValues(final double... values)
+    public RoundValues(final double... values)
     {
         this.values = values.clone();
     }
@@ -22,14 +25,26 @@ final class RoundValues
      * Returns, for each round, the value of {@code other} divided by this object's value. Pairing by round cancels
      * noise that slows both engines.
      */
-    RoundValues ratioOf(final RoundValues other)
+    public RoundValues ratioOf(final RoundValues other)
     {
         final double[] ratios = new double[Math.min(values.length, other.values.length)];
         Arrays.setAll(ratios, (round) -> other.values[round] / values[round]);
         return new RoundValues(ratios);
     }
 
-    double median()
+    /** Whether every round's value is over 10 % above the other's value of that round. */
+    public boolean isClearlyAbove(final RoundValues other)
+    {
+        return other.ratioOf(this).min() > TOLERANCE;
+    }
+
+    /** The median in bold, then the minimum and the maximum. */
+    public String withSpread()
+    {
+        return String.format(Locale.ROOT, "**%.2f** (%.2f–%.2f)", median(), min(), max());
+    }
+
+    public double median()
     {
         final double[] sorted = values.clone();
         Arrays.sort(sorted);

@@ -42,7 +42,7 @@ class MeasurementRunnerTest
     private MeasurementRunner measurements(final Path given)
     {
         final EngineCommandFactory java = new EngineCommandFactory(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(), JAVA, "", folder);
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), JAVA, "", folder, null);
         return new MeasurementRunner(java, JAVA, new WorkloadRepository(java, folder, given), results, 1, 2,
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
     }

@@ -1,0 +1,61 @@
+package io.lockstep.benchmarks.cluster;
+
+import org.agrona.concurrent.SystemNanoClock;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Samples the time from sending an order to its last report, through three node processes with one order in flight. */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.SampleTime)
+@OutputTimeUnit(TimeUnit.MICROSECONDS)
+@Fork(1)
+@Warmup(iterations = 1, time = 20)
+@Measurement(iterations = 2, time = 5)
+public class RoundTripBenchmark
+{
+    private static final int DATAGRAM_BYTES = 8192;
+
+    /** The nodes' profile and idle strategy. */
+    @Param({"durable, backoff", "fast, yield"})
+    public String nodes;
+
+    private BenchSession session;
+    private ClosedLoopRun orders;
+
+    @Setup
+    public void start() throws IOException
+    {
+        final String[] words = nodes.split(", ");
+        final ClusterSettings settings = new ClusterSettings(words[0], words[1], DATAGRAM_BYTES, Map.of(), null);
+        session = new BenchSession(BenchCluster.Kind.EXCHANGE, settings);
+        orders = new ClosedLoopRun(
+            1, BenchSession.ACCOUNTS, session.transport(), SystemNanoClock.INSTANCE, settings.newIdleStrategy());
+        session.transport().begin("jmh", orders);
+    }
+
+    @Benchmark
+    public void order()
+    {
+        orders.roundTrip();
+    }
+
+    @TearDown
+    public void stop()
+    {
+        session.close();
+    }
+}

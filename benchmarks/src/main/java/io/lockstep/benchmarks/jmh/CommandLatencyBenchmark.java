@@ -1,0 +1,49 @@
+package io.lockstep.benchmarks.jmh;
+
+import io.lockstep.service.ScratchExchange;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Samples the time of one command on a leader: decoder, deduplication, core, event encoder and reply encoder. A command
+ * of every other kind runs between two samples, so the branch predictor does not learn one path.
+ */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.SampleTime)
+@OutputTimeUnit(TimeUnit.MICROSECONDS)
+@Fork(1)
+@Warmup(iterations = 1, time = 4)
+@Measurement(iterations = 1, time = 1)
+public class CommandLatencyBenchmark
+{
+    /** One of {@link ScratchExchange#commandNames}. */
+    @Param("matching order")
+    public String command;
+
+    private final ScratchExchange exchange = new ScratchExchange();
+
+    @Setup(Level.Invocation)
+    public void encode()
+    {
+        exchange.advanceTo(command);
+    }
+
+    /** Throws on an unexpected reject, which would look deceptively fast. */
+    @Benchmark
+    public void apply()
+    {
+        exchange.apply();
+    }
+}

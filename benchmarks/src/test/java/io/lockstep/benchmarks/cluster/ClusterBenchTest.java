@@ -1,0 +1,40 @@
+package io.lockstep.benchmarks.cluster;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import picocli.CommandLine;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Runs the benchmark too briefly to measure, so that a broken one fails the build. */
+@Tag("system")
+@Timeout(240)
+class ClusterBenchTest
+{
+    private static String run(final String more)
+    {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        new CommandLine(new ClusterBench(new PrintStream(out, true, StandardCharsets.UTF_8)))
+            .execute(("--idle backoff --rounds 1 --warm-up 0 --duration 1" + more).split(" "));
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void shouldMeasureUpToTheFailOver()
+    {
+        final String table = run("");
+        assertTrue(table.matches("(?s).*after a fail-over: p99, µs \\| [1-9].*"), table);
+    }
+
+    @Test
+    void shouldJoinTheTracesOfClientAndLeader()
+    {
+        final String table = run(" --causes");
+        assertTrue(table.matches("(?s).*\\| 10,000 orders/s \\| (send|ingress|commit|apply|egress) \\|.*"), table);
+    }
+}
