@@ -31,7 +31,8 @@ import java.util.function.Function;
     description = "Run a benchmark. core: the core against exchange-core. cluster: three nodes against an echo-only " +
         "cluster. settlement: the bridge and the cost of a trade. gateway: the running gateway, or a temporary one, " +
         "against a bare HTTP server. capacity: gateway restarts with many open orders. isolation: one user's latency " +
-        "while another floods the gateway. idle: CPU time of the running exchange. Each has its own --help.")
+        "while another floods the gateway. idle: CPU time of the running exchange. latency: JMH percentiles of each " +
+        "command. regression: core and cluster against another checkout. Each has its own --help.")
 public final class BenchCommand implements Callable<Integer>
 {
     private static final String CORE = "core";
@@ -41,6 +42,8 @@ public final class BenchCommand implements Callable<Integer>
     private static final String CAPACITY = "capacity";
     private static final String ISOLATION = "isolation";
     private static final String IDLE = "idle";
+    private static final String LATENCY = "latency";
+    private static final String REGRESSION = "regression";
     private static final Set<String> NODES_AND_GATEWAY =
         Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY);
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
@@ -49,7 +52,7 @@ public final class BenchCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT",
-        description = "core, cluster, gateway, settlement, capacity, isolation or idle.")
+        description = "core, cluster, gateway, settlement, capacity, isolation, idle, latency or regression.")
     private String what;
 
     @Unmatched
@@ -81,9 +84,11 @@ public final class BenchCommand implements Callable<Integer>
             case ISOLATION -> isolation(sources);
             case CAPACITY -> execute(new CapacityBench(sources));
             case IDLE -> execute(new IdleBench(sources, instanceOption.instance()));
+            case LATENCY -> run(ToolCommandFactory.latency(sources, arguments));
+            case REGRESSION -> execute(new RegressionBench(sources, BenchCommand::run));
             default -> throw new ParameterException(spec.commandLine(),
                 "WHAT: must be one of " +
-                String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION, IDLE));
+                String.join(", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION, IDLE, LATENCY, REGRESSION));
         };
     }
 

@@ -6,21 +6,23 @@ import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Progress;
-import java.io.PrintWriter;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
 
 /** The {@code up} command: starts missing processes and waits until they are ready. They outlive the command. */
 @Command(
@@ -56,6 +58,11 @@ public final class UpCommand implements Callable<Integer>
     @Option(names = "--market-seed", paramLabel = "N",
         description = "Random seed of the market simulator. Implies --market. Default: 1")
     private Long marketSeed;
+
+    @Option(names = "--low-latency", arity = "0..1", paramLabel = "true|false",
+        description = "Tune the nodes for the lowest latency that this machine's cores allow, and print the cost in " +
+            "processor time. It does not change the profile. The setting persists across restarts.")
+    private Boolean isLowLatency;
 
     @Option(names = "--no-stores",
         description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
@@ -101,14 +108,15 @@ public final class UpCommand implements Callable<Integer>
     {
         final boolean isNew = !instance.exists();
         final boolean hasNewPorts = isNew || ports.given() || ports.free() && exchange.lacksPorts();
-        if (!hasNewPorts && null == profile && !hasMarket())
+        if (!hasNewPorts && null == profile && null == isLowLatency && !hasMarket())
         {
             return null;
         }
         final InstanceSettings kept =
             isNew ? InstanceSettings.create(PortLayout.defaults(), Profile.DURABLE) : instance.settings();
         final InstanceSettings settings = InstanceSettings.create(
-            hasNewPorts ? ports.layout(kept.ports()) : kept.ports(), null == profile ? kept.profile() : profile);
+            hasNewPorts ? ports.layout(kept.ports()) : kept.ports(), null == profile ? kept.profile() : profile)
+            .withLowLatency(null == isLowLatency ? kept.isLowLatency() : isLowLatency);
         return !hasMarket() ? settings :
             settings.withMarket(null == marketSeed ? kept.marketSeed().orElse(DEFAULT_SEED) : marketSeed);
     }
@@ -155,6 +163,11 @@ public final class UpCommand implements Callable<Integer>
         if (exchange.runningNames().contains(Instance.MARKET))
         {
             out.println("traders  " + instance.traderKeys() + "  (API keys of funded accounts)");
+        }
+        if (instance.settings().isLowLatency() && started.contains(Instance.node(0)))
+        {
+            out.println("latency  " + new ExchangeParts(SourceTree.find(), instance)
+                .tuning(exchange.runningNames().contains(Instance.BRIDGE)).cost());
         }
         out.println("logs     " + instance.log(Instance.GATEWAY).getParent());
         out.println("next     " + instance.command("status") + "    stop: " + instance.command("down"));

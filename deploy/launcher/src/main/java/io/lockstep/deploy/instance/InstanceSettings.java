@@ -17,12 +17,14 @@ import java.util.Properties;
  * @param kafkaClusterId with which the brokers' storage is formatted.
  * @param marketSeed random seed of the market simulator; empty if there is no simulator.
  * @param stores number of servers per store.
+ * @param isLowLatency whether the nodes spend processor time on latency.
  */
 public record InstanceSettings(
     PortLayout ports, Profile profile, long chainId, String kafkaClusterId, OptionalLong marketSeed,
-    StoreLayout stores)
+    StoreLayout stores, boolean isLowLatency)
 {
     private static final String MARKET_SEED = "market.seed";
+    private static final String LOW_LATENCY = "low.latency";
     private static final int MAX_PORT = 65_535;
 
     /** The nodes' fsync policy. */
@@ -60,17 +62,23 @@ public record InstanceSettings(
         while (encode(clusterId).startsWith("-"));
         final long chainId = Math.max(1, random.nextLong() & Long.MAX_VALUE);
         return new InstanceSettings(ports, profile, chainId, encode(clusterId), OptionalLong.empty(),
-            StoreLayout.SINGLE);
+            StoreLayout.SINGLE, false);
     }
 
     public InstanceSettings withMarket(final long seed)
     {
-        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, OptionalLong.of(seed), stores);
+        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, OptionalLong.of(seed), stores,
+            isLowLatency);
     }
 
     public InstanceSettings withStores(final StoreLayout layout)
     {
-        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, marketSeed, layout);
+        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, marketSeed, layout, isLowLatency);
+    }
+
+    public InstanceSettings withLowLatency(final boolean isOn)
+    {
+        return new InstanceSettings(ports, profile, chainId, kafkaClusterId, marketSeed, stores, isOn);
     }
 
     /** @throws CommandFailure if a port is out of range or assigned to two processes. */
@@ -111,6 +119,10 @@ public record InstanceSettings(
         properties.setProperty("profile", profile.toString());
         properties.setProperty("chain.id", Long.toString(chainId));
         properties.setProperty("kafka.cluster.id", kafkaClusterId);
+        if (isLowLatency)
+        {
+            properties.setProperty(LOW_LATENCY, "true");
+        }
         marketSeed.ifPresent((seed) -> properties.setProperty(MARKET_SEED, Long.toString(seed)));
     }
 
@@ -123,6 +135,6 @@ public record InstanceSettings(
             Long.parseLong(properties.getProperty("chain.id", "missing")),
             properties.getProperty("kafka.cluster.id", ""),
             null == marketSeed ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(marketSeed)),
-            StoreLayout.readFrom(properties));
+            StoreLayout.readFrom(properties), Boolean.parseBoolean(properties.getProperty(LOW_LATENCY)));
     }
 }

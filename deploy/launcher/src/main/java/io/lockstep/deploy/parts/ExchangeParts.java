@@ -25,11 +25,6 @@ public final class ExchangeParts
      * which write with the plain Kafka and CQL clients.
      */
     private static final String BENCH_HEAP = "3g";
-    /**
-     * The nodes' {@code group.commit.ms} when they share few cores with the stores. At 1,000 orders/s it more than
-     * halves the nodes' CPU time, which leaves more for the stores.
-     */
-    private static final int GROUP_COMMIT_MS = 10;
     private static final String LOOPBACK = "127.0.0.1";
     static final String WARM_UP = "warm-up";
     static final int UNSAFE_WARNS_FROM_FEATURE = 24;
@@ -57,7 +52,6 @@ public final class ExchangeParts
     /** @param hasStores whether the stores also run on this machine. */
     public ProcessSpec node(final int node, final boolean hasStores)
     {
-        final int groupCommitMs = hasStores && JvmCommandBuilder.hasFewCores() ? GROUP_COMMIT_MS : 0;
         final InstanceSettings settings = instance.settings();
         final String name = Instance.node(node);
         final Path config = instance.config(name + ".properties");
@@ -68,7 +62,13 @@ public final class ExchangeParts
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
         return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node), () ->
             TextFile.writeProperties(
-                config, renderNode(instance, settings, node, groupCommitMs), instance.ownSettings(Instance.NODE)));
+                config, renderNode(instance, settings, node, tuning(hasStores)), instance.ownSettings(Instance.NODE)));
+    }
+
+    /** @param hasStores whether the stores also run on this machine. */
+    public NodeTuning tuning(final boolean hasStores)
+    {
+        return NodeTuning.of(instance.settings().isLowLatency(), hasStores, Runtime.getRuntime().availableProcessors());
     }
 
     /** The command line that copies the running nodes' data into a new directory. */
@@ -254,7 +254,7 @@ public final class ExchangeParts
     }
 
     static String renderNode(
-        final Instance instance, final InstanceSettings settings, final int node, final int groupCommitMs)
+        final Instance instance, final InstanceSettings settings, final int node, final NodeTuning tuning)
     {
         return """
             node.id=%d
@@ -262,16 +262,17 @@ public final class ExchangeParts
             data.dir=%s
             aeron.dir=%s
             profile=%s
-            idle=backoff
+            idle=%s
             group.commit.ms=%d
             datagram.bytes=8192
             http.host=%s
             http.port=%d
             principals.file=%s
             start.requires.peers=%d
-            """.formatted(node, settings.ports().clusterMembers(), instance.data(Instance.node(node)),
-            instance.aeronDir(Instance.node(node)), settings.profile(), groupCommitMs, settings.ports().nodeHost(node),
-            settings.ports().nodeHttp(node), instance.principalsFile(), settings.ports().nodes().size() - 1);
+            %s""".formatted(node, settings.ports().clusterMembers(), instance.data(Instance.node(node)),
+            instance.aeronDir(Instance.node(node)), settings.profile(), tuning.idle(), tuning.groupCommitMs(),
+            settings.ports().nodeHost(node), settings.ports().nodeHttp(node), instance.principalsFile(),
+            settings.ports().nodes().size() - 1, tuning.moreKeys());
     }
 
     static String renderGateway(final Instance instance, final InstanceSettings settings)

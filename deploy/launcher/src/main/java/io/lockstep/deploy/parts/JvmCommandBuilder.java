@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class JvmCommandBuilder
 {
     /** With this many cores or fewer, one JVM's C2 compiler starves the other processes for minutes. */
-    private static final int FEW_CORES = 4;
+    static final int FEW_CORES = 4;
 
     private final List<String> options = new ArrayList<>();
     private final Path java;

@@ -109,7 +109,8 @@ public final class LocalExchange
             requireChangeable(settings, wanted);
             save(new InstanceSettings(
                 wanted.ports(), wanted.profile(), settings.chainId(), settings.kafkaClusterId(),
-                wanted.marketSeed().isPresent() ? wanted.marketSeed() : settings.marketSeed(), settings.stores()));
+                wanted.marketSeed().isPresent() ? wanted.marketSeed() : settings.marketSeed(), settings.stores(),
+                wanted.isLowLatency()));
         }
         new Credentials().createMissing(instance);
     }
@@ -126,6 +127,11 @@ public final class LocalExchange
         {
             throw new CommandFailure("the exchange in " + instance.dir() + " is running on other ports; omit the " +
                 "port options, or first stop it with: " + instance.command("down"));
+        }
+        if (settings.isLowLatency() != wanted.isLowLatency() && !runningNames().isEmpty())
+        {
+            throw new CommandFailure("the exchange in " + instance.dir() + " is running with --low-latency=" +
+                settings.isLowLatency() + "; first stop it with: " + instance.command("down"));
         }
         final String otherwise = "; omit the option to keep it, use another --dir, or start over with: " +
             instance.command("down --purge");

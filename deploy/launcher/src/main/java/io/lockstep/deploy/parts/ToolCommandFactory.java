@@ -36,6 +36,12 @@ public final class ToolCommandFactory
         return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.cluster.ClusterBench", arguments);
     }
 
+    /** Runs the JMH latency benchmarks. */
+    public static List<String> latency(final SourceTree sources, final List<String> arguments)
+    {
+        return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.jmh.LatencyBench", arguments);
+    }
+
     /**
      * Runs the report that plots a soak run's metrics and flags resource growth.
      *

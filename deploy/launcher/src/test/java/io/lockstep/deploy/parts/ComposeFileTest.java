@@ -252,7 +252,8 @@ class ComposeFileTest
         for (int i = 0; i < 3; i++)
         {
             final Properties node = config("node" + i + ".properties");
-            final Set<String> expected = new HashSet<>(keys(ExchangeParts.renderNode(instance, settings, i, 0)));
+            final Set<String> expected =
+                new HashSet<>(keys(ExchangeParts.renderNode(instance, settings, i, NodeTuning.of(false, false, 2))));
             assertTrue(expected.remove("datagram.bytes"), "only loopback takes larger datagrams than the default");
             assertTrue(expected.remove("group.commit.ms"), "only nodes that share few cores batch their commands");
             assertEquals(expected, node.stringPropertyNames());

@@ -27,7 +27,7 @@ class ConfigurationTest
     @Test
     void shouldRenderEveryKeyOfANode() throws IOException
     {
-        final Properties node = load(ExchangeParts.renderNode(instance, settings, 2, 5));
+        final Properties node = load(ExchangeParts.renderNode(instance, settings, 2, NodeTuning.of(false, true, 2)));
         assertEquals(Set.of("node.id", "cluster.members", "data.dir", "aeron.dir", "profile", "idle", "group.commit.ms",
             "datagram.bytes", "http.host", "http.port", "principals.file", "start.requires.peers"),
             node.stringPropertyNames());
@@ -36,7 +36,7 @@ class ConfigurationTest
         assertEquals("/srv/exchange/data/node2", node.getProperty("data.dir"));
         assertTrue(node.getProperty("aeron.dir").matches("/dev/shm/lockstep-[0-9a-f]{10}-node2"));
         assertEquals("durable", node.getProperty("profile"));
-        assertEquals("5", node.getProperty("group.commit.ms"));
+        assertEquals("10", node.getProperty("group.commit.ms"));
         assertEquals("20206", node.getProperty("http.port"));
         assertEquals("2", node.getProperty("start.requires.peers"));
         assertEquals("/srv/exchange/keys/principals.properties", node.getProperty("principals.file"));

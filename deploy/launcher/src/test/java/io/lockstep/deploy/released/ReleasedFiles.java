@@ -47,7 +47,7 @@ final class ReleasedFiles
         final InstanceSettings released = instance.settings();
         instance.save(new InstanceSettings(
             Ports.pickFree(), InstanceSettings.Profile.FAST, released.chainId(), released.kafkaClusterId(),
-            OptionalLong.empty(), released.stores()));
+            OptionalLong.empty(), released.stores(), false));
         return new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
     }
 
