@@ -148,7 +148,7 @@ class MemoryEstimatorTest
         allocatedBytes = bytes;
     }
 
-    /** The largest table of this state has 4 MiB. Sharding a table, which happens once, allocates 256 KiB. */
+    /** A whole table of this state has several MiB. Sharding a table, which happens once, allocates 256 KiB. */
     @Test
     void shouldGrowNoWholeTableInOneCommand()
     {
