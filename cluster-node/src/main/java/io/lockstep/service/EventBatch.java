@@ -22,7 +22,8 @@ final class EventBatch
         long offerBlock(MutableDirectBuffer frames, int offset, int length);
     }
 
-    private static final int CAPACITY = 256 * 1024;
+    /** The command that fills a batch waits while it is copied. At this size that takes about a microsecond. */
+    private static final int CAPACITY = 16 * 1024;
     private static final int CACHE_LINE_LENGTH = 64;
     private static final int TERM_BITS = Integer.numberOfTrailingZeros(EventStream.TERM_LENGTH);
     private static final long DATA_FRAME =

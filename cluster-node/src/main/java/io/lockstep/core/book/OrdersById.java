@@ -9,13 +9,13 @@ import io.lockstep.core.memory.OffHeapIntArray;
  */
 public final class OrdersById
 {
-    private static final int INITIAL_BUCKETS = 16_384;
+    private static final int INITIAL_BUCKETS = 32_768;
 
     private final Order view;
     private final OffHeapIntArray buckets = new OffHeapIntArray(INITIAL_BUCKETS);
     /**
-     * At least twice the number of orders, because a collision costs a cache miss, whereas an extra bucket costs only
-     * four bytes.
+     * At least four times the number of orders, so that a bucket that is not yet split has a load factor of 0.5 at
+     * most. A collision costs a cache miss, whereas an extra bucket costs only four bytes.
      */
     private int bucketCount = INITIAL_BUCKETS;
     /** Covers the next power of two from the bucket count. */
@@ -30,7 +30,8 @@ public final class OrdersById
     private int bucket(final long orderId)
     {
         final int bucket = (int)orderId & mask;
-        return bucket < bucketCount ? bucket : bucket & mask >> 1;
+        // A bucket that does not exist yet loses its top bit. A branch would often be mispredicted.
+        return bucket & (mask >> 1 | bucket - bucketCount >> Integer.SIZE - 1);
     }
 
     /** Returns the open order with this id, or 0. */
@@ -55,12 +56,11 @@ public final class OrdersById
     /** Adds an order whose id is not in the table yet. */
     public void add(final Order order)
     {
-        if (2 * size == bucketCount)
+        size++;
+        while (bucketCount < 4 * size)
         {
             addBucket();
-            addBucket();
         }
-        size++;
         link(order);
     }
 
