@@ -26,6 +26,8 @@ final class BenchSession implements AutoCloseable
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ANSWER_TIMEOUT_NS = 10 * SECOND_NS;
     private static final long CONNECT_TIMEOUT_NS = 60 * SECOND_NS;
+    /** The orders in flight in successive seconds of the warm-up; 0 for an open loop. */
+    private static final int[] WARM_UP_IN_FLIGHT = {512, 1, 0};
 
     private final ClusterSettings settings;
     private final BenchCluster cluster;
@@ -40,8 +42,9 @@ final class BenchSession implements AutoCloseable
         try
         {
             connect();
+            flushFiles();
         }
-        catch (final RuntimeException ex)
+        catch (final IOException | RuntimeException ex)
         {
             System.err.print(cluster.logs());
             close();
@@ -86,10 +89,30 @@ final class BenchSession implements AutoCloseable
         return transport;
     }
 
-    /** Runs the heaviest load, then flushes its dirty pages, whose write-back would disturb the next measurement. */
+    /**
+     * Alternates heavy and light loads, because each takes other branches, and the first change of load deoptimises.
+     * The light loads also leave the compilers time.
+     */
     void warmUp(final long seconds) throws IOException
     {
-        closedLoop(transport, BenchLoad.MOST.inFlight, seconds * SECOND_NS);
+        for (long second = 0; second < seconds; second++)
+        {
+            final int inFlight = WARM_UP_IN_FLIGHT[(int)(second % WARM_UP_IN_FLIGHT.length)];
+            if (inFlight > 0)
+            {
+                closedLoop(transport, inFlight, SECOND_NS);
+            }
+            else
+            {
+                openLoop(transport, BenchLoad.FAST, 0, SECOND_NS);
+            }
+        }
+        flushFiles();
+    }
+
+    /** Flushes dirty pages and deletions, whose write-back would disturb the next measurement. */
+    void flushFiles() throws IOException
+    {
         final Process sync = new ProcessBuilder("sync").redirectError(ProcessBuilder.Redirect.INHERIT).start();
         while (sync.isAlive())
         {
@@ -111,10 +134,13 @@ final class BenchSession implements AutoCloseable
     /** @param via this session's transport, or a wrapper of it. */
     BenchResult run(final OrderTransport via, final BenchLoad load, final long seconds)
     {
+        // Otherwise the client's own collections would be among the slowest orders.
+        System.gc();
         final ThreadCpuSample before = cluster.threadTimes();
         final long startNs = System.nanoTime();
         final BenchResult result =
-            load.inFlight > 0 ? closedLoop(via, load.inFlight, seconds * SECOND_NS) : openLoop(via, load, seconds);
+            load.inFlight > 0 ? closedLoop(via, load.inFlight, seconds * SECOND_NS) :
+            load.isCold() ? openLoop(via, load, 0, SECOND_NS) : openLoop(via, load, SECOND_NS, seconds * SECOND_NS);
         final double orders = result.ratePerSecond() * (System.nanoTime() - startNs) / SECOND_NS;
         return result.withBusiestNs(cluster.threadTimes().busiestNs(before) / orders);
     }
@@ -125,10 +151,11 @@ final class BenchSession implements AutoCloseable
             .run(nextRunId(), durationNs, ANSWER_TIMEOUT_NS);
     }
 
-    private BenchResult openLoop(final OrderTransport via, final BenchLoad load, final long seconds)
+    private BenchResult openLoop(
+        final OrderTransport via, final BenchLoad load, final long warmUpNs, final long durationNs)
     {
-        final LoadPlan plan = new LoadPlan(nextRunId(), load.ratePerSecond, load.isCold() ? 0 : SECOND_NS,
-            load.isCold() ? SECOND_NS : seconds * SECOND_NS, ACCOUNTS, 0, 0, ANSWER_TIMEOUT_NS);
+        final LoadPlan plan =
+            new LoadPlan(nextRunId(), load.ratePerSecond, warmUpNs, durationNs, ACCOUNTS, 0, 0, ANSWER_TIMEOUT_NS);
         final LoadResult result = new LoadRun(
             plan, System.nanoTime(), via, SystemNanoClock.INSTANCE, settings.newIdleStrategy(), OrderEventListener.NONE)
             .run();

@@ -142,7 +142,7 @@ public final class ClusterBench implements Callable<Integer>
             session.warmUp(warmUpS);
             BenchLoad.LIGHT.forEach(run);
             run.accept(BenchLoad.MOST);
-            session.warmUp(0);
+            session.flushFiles();
             session.failOver();
             run.accept(BenchLoad.FAIL_OVER);
         }

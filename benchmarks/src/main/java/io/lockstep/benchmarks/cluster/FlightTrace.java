@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.cluster;
 
 import jdk.jfr.Event;
+import jdk.jfr.FlightRecorder;
 import jdk.jfr.Recording;
 import jdk.jfr.StackTrace;
 import jdk.jfr.consumer.RecordedEvent;
@@ -49,6 +50,8 @@ final class FlightTrace
     FlightTrace()
     {
         CAUSES.keySet().forEach((name) -> recording.enable(name).withThreshold(THRESHOLD).withoutStackTrace());
+        // Registering now keeps the instrumentation, which takes a safepoint, out of the measurement.
+        FlightRecorder.register(OrderApplied.class);
         recording.enable(ClockSample.class);
         recording.enable(OrderApplied.class);
         recording.start();

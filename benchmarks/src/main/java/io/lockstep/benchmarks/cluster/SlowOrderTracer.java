@@ -5,13 +5,13 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Runs the light loads once on traced nodes, and prints the addresses of the orders above p99. */
+/** Runs the first orders and the light loads once on traced nodes, and prints the addresses of the orders above p99. */
 final class SlowOrderTracer
 {
     private SlowOrderTracer()
@@ -24,7 +24,6 @@ final class SlowOrderTracer
         final FlightTrace clientTrace = new FlightTrace();
         try (BenchSession session = new BenchSession(BenchCluster.Kind.TRACED, settings))
         {
-            session.warmUp(warmUpS);
             final BenchCluster cluster = session.cluster();
             final int leaderId = cluster.leaderId();
             final Map<Long, String> processes = new HashMap<>(Map.of(ProcessHandle.current().pid(), "client"));
@@ -32,11 +31,14 @@ final class SlowOrderTracer
                 (id) -> processes.put(cluster.pid(id), id == leaderId ? "leader" : "follower"));
 
             final TracedTransport transport = new TracedTransport(session.transport());
-            final Map<BenchLoad, Integer> ends = new EnumMap<>(BenchLoad.class);
+            final Map<BenchLoad, Integer> ends = new LinkedHashMap<>();
             final SchedulerSampler sampler = new SchedulerSampler(processes);
             final List<Activity> activities;
             try
             {
+                session.run(transport, BenchLoad.FIRST, durationS);
+                ends.put(BenchLoad.FIRST, transport.dueNs.size());
+                session.warmUp(warmUpS);
                 for (final BenchLoad load : BenchLoad.LIGHT)
                 {
                     session.run(transport, load, durationS);
