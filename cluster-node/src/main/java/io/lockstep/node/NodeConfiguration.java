@@ -80,7 +80,7 @@ public record NodeConfiguration(
     private static final Setting<CpuPins> CPU_PINS = KEYS.addOptional(
         "cpu.pins", Rule.of("a list of thread:cpu, with each thread once", CpuPins::parse), "none",
         "CPUs of the agent threads, such as consensus-module:2,exchange-service:3; needs Linux and taskset");
-    private static final Setting<Long> WARM_UP = KEYS.add("warm.up.ms", Rule.number(0, 60_000, "ms"), "300",
+    private static final Setting<Long> WARM_UP = KEYS.add("warm.up.ms", Rule.number(0, 60_000, "ms"), "1000",
         "longest time for which a starting node runs every kind of command through a scratch core; 0 for none");
     private static final Setting<Long> DATAGRAM_BYTES = KEYS.add(
         "datagram.bytes", Rule.of("a multiple of 32 from 1408 to 65504", NodeConfiguration::datagramBytes), "1408",
