@@ -28,8 +28,8 @@ record MemoryEstimator(long heapBytes, long recordBytes)
         final long openOrders, final long endedOrders, final long accounts, final long balances, final long transfers)
     {
         return new MemoryEstimator(
-            openOrders * 140 + accounts * 20 + balances * 20 + transfers * 20,
-            openOrders * 768 + endedOrders * 256 + accounts * 128 + balances * 32 + transfers * 81);
+            openOrders * 124 + accounts * 20 + balances * 20 + transfers * 20,
+            openOrders * 784 + endedOrders * 256 + accounts * 128 + balances * 32 + transfers * 81);
     }
 
     /** The estimate for a state at all of the core's limits. */

@@ -13,9 +13,11 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -33,6 +35,9 @@ import java.util.function.Consumer;
         "The rounds are interleaved on this machine, without gateway and stores, in a temporary directory."})
 public final class ClusterBench implements Callable<Integer>
 {
+    /** These have options of their own, or would put the three local nodes on the same cores. */
+    private static final List<String> NOT_OVERRIDABLE = List.of("profile", "idle", "datagram.bytes", "cpu.pins");
+
     @Option(names = "--profile", defaultValue = "fast", paramLabel = "fast|durable",
         description = "Durability profile of the nodes (default: ${DEFAULT-VALUE}).")
     private String profile;
@@ -97,6 +102,15 @@ public final class ClusterBench implements Callable<Integer>
         {
             throw new ParameterException(spec.commandLine(), "--rounds and --duration must be at least 1, and " +
                 "--warm-up at least 0, not " + rounds + ", " + durationS + " and " + warmUpS);
+        }
+        if (!Collections.disjoint(overrides.keySet(), NOT_OVERRIDABLE))
+        {
+            throw new ParameterException(spec.commandLine(),
+                "--set: must not name " + NOT_OVERRIDABLE + ", but names " + overrides.keySet());
+        }
+        if (isTracing && null != baselineDir)
+        {
+            throw new ParameterException(spec.commandLine(), "--baseline: cannot go with --causes");
         }
         final ClusterSettings settings = new ClusterSettings(profile, idle, datagramBytes, overrides,
             null == baselineDir ? null : Baseline.of(baselineDir, "benchmarks", rounds, spec.commandLine()));

@@ -5,6 +5,7 @@ import io.lockstep.benchmarks.cluster.Activity.ThreadName;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,8 @@ final class SlowOrderAnalyzer
 
     private static final List<Stage> STAGES = List.of(Stage.values());
     /** The prefixes of the threads that an order passes. Only their waits and file operations can delay it. */
-    private static final List<String> PATH = List.of("java", "media-driver", "archive", "consensus", "exchange");
+    private static final List<String> PATH =
+        List.of("java", "media-driver", "sender", "receiver", "archive", "consensus", "exchange");
     private static final int MAX_ROWS = 6;
 
     private final List<Activity> activities;
@@ -85,6 +87,11 @@ final class SlowOrderAnalyzer
                     .merge(activity.thread(), overlapNs, Long::sum);
             }
         }
+        if (!overlaps.containsKey(Cause.SCHEDULER) && Stage.APPLY != STAGES.get(stage))
+        {
+            // No thread on the path waited for a core, so the busy threads took none from it.
+            overlaps.keySet().removeAll(EnumSet.of(Cause.COMPILATION, Cause.RUNNING));
+        }
         for (final Map.Entry<Cause, Map<ThreadName, Long>> cause : overlaps.entrySet())
         {
             final Map.Entry<ThreadName, Long> longest =
@@ -103,6 +110,7 @@ final class SlowOrderAnalyzer
         return switch (activity.cause())
         {
             case FSYNC, FILE_WRITE -> isOnPath && Stage.COMMIT == stage;
+            case SAFEPOINT -> stage.processes.contains(activity.thread().process());
             case SCHEDULER -> isOnPath && stage.processes.contains(activity.thread().process());
             // Any thread that occupies a core takes it from the others.
             default -> true;

@@ -91,7 +91,10 @@ final class SlowOrderTracer
         int begin = 0;
         for (final Map.Entry<BenchLoad, Integer> end : ends.entrySet())
         {
-            analyzer.rows(end.getKey().text, orders.subList(begin, end.getValue())).forEach(out::println);
+            final BenchLoad load = end.getKey();
+            // An open loop begins with an unmeasured second.
+            begin += load.isCold() ? 0 : (int)load.ratePerSecond;
+            analyzer.rows(load.text, orders.subList(begin, end.getValue())).forEach(out::println);
             begin = end.getValue();
         }
     }

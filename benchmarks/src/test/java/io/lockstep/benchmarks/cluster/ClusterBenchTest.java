@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs the benchmark too briefly to measure, so that a broken one fails the build. */
@@ -19,9 +20,12 @@ class ClusterBenchTest
     private static String run(final String more)
     {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new CommandLine(new ClusterBench(new PrintStream(out, true, StandardCharsets.UTF_8)))
+        final int exitCode = new CommandLine(new ClusterBench(new PrintStream(out, true, StandardCharsets.UTF_8)))
             .execute(("--idle backoff --rounds 1 --warm-up 0 --duration 1" + more).split(" "));
-        return out.toString(StandardCharsets.UTF_8);
+        final String text = out.toString(StandardCharsets.UTF_8);
+        // On a busy machine a stall of a second makes the client resend, which also sets the exit code.
+        assertEquals(text.matches("(?s).*lost or sent again: [1-9].*") ? 1 : 0, exitCode, text);
+        return text;
     }
 
     @Test

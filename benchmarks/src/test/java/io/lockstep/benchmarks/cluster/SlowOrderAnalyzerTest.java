@@ -27,6 +27,7 @@ class SlowOrderAnalyzerTest
         "FSYNC,       follower, archive-conduct, 71, 200, SCHEDULER,   leader consensus-modul",
         "FSYNC,       leader,   event-disk,       0, 200, SCHEDULER,   leader consensus-modul",
         "SAFEPOINT,   follower, VM Thread,        0, 100, SAFEPOINT,   follower VM Thread",
+        "SAFEPOINT,   client,   VM Thread,        0, 100, SCHEDULER,   leader consensus-modul",
         "COMPILATION, client,   C2 CompilerThre,  0, 100, COMPILATION, client C2 CompilerThre"})
     void shouldTakeTheFirstCauseThatCoversHalfOfTheLongestStage(
         final Cause cause,
@@ -40,6 +41,13 @@ class SlowOrderAnalyzerTest
         final Activity activity = new Activity(cause, new ThreadName(process, thread, 2), beginNs, endNs);
         assertEquals(new Address(Stage.COMMIT, expected, expectedThread),
             new SlowOrderAnalyzer(List.of(WAIT, activity)).address(ORDER));
+    }
+
+    @Test
+    void shouldNotBlameABusyThreadIfNoneWaitedForACore()
+    {
+        final Activity polling = new Activity(Cause.RUNNING, new ThreadName("follower", "exchange", 2), 0, 200);
+        assertEquals(Cause.OTHER, new SlowOrderAnalyzer(List.of(polling)).address(ORDER).cause());
     }
 
     @Test

@@ -199,7 +199,7 @@ public final class SnapshotProcessRunner implements AutoCloseable
         {
             throw new IllegalStateException("the node is closing");
         }
-        process = new ProcessBuilder(
+        final ProcessBuilder builder = new ProcessBuilder(
             "sh", "-c", AT_LOW_PRIORITY, "sh",
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
@@ -207,8 +207,10 @@ public final class SnapshotProcessRunner implements AutoCloseable
             "-Dlogback.configurationFile=io/lockstep/node/logback.xml",
             "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-            "-cp", System.getProperty("java.class.path"), mainClass)
-            .redirectErrorStream(true).start();
+            "-cp", System.getProperty("java.class.path"), mainClass);
+        // The node's own overrides, such as its initial heap or its collector, would conflict with these options.
+        builder.environment().remove("_JAVA_OPTIONS");
+        process = builder.redirectErrorStream(true).start();
         return process;
     }
 

@@ -136,6 +136,10 @@ public final class BenchCore implements Callable<Integer>
         {
             throw new ParameterException(spec.commandLine(), "--rounds must be at least 1, --warm-up at least 0");
         }
+        if (null != baselineDir && (!parts.contains(Part.THROUGHPUT) || null != published))
+        {
+            throw new ParameterException(spec.commandLine(), "--baseline: needs the part throughput, and no --publish");
+        }
         final Results results = new Results(work.resolve("results.csv"));
         if (null == published)
         {

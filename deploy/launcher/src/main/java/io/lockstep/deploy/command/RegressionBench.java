@@ -44,9 +44,11 @@ final class RegressionBench implements Callable<Integer>
     @Override
     public Integer call()
     {
+        // A folder of its own keeps these rounds out of the results that bench core --publish writes.
+        final String work = "--work=" + sources.benchFolder().resolve("regression");
         int worst = 0;
         for (final List<String> command : List.of(
-            ToolCommandFactory.comparison(sources, arguments("--part=throughput")),
+            ToolCommandFactory.comparison(sources, arguments("--part=throughput", work)),
             ToolCommandFactory.cluster(sources, arguments("--profile=durable", "--idle=backoff")),
             ToolCommandFactory.cluster(sources, arguments("--profile=fast", "--idle=yield"))))
         {

@@ -70,8 +70,8 @@ public final class UpCommand implements Callable<Integer>
     private boolean withoutStores;
 
     @Option(names = "--no-warm-up",
-        description = "Do not warm up Cassandra's JIT, which takes 15 s and happens on four cores or fewer. Rows may " +
-            "then lag by half a minute if heavy load starts at once.")
+        description = "Do not warm up Cassandra's JIT, which takes 15 s and happens on four cores or fewer. Rows " +
+            "then lag longer if heavy load starts at once.")
     private boolean withoutWarmUp;
 
     @Mixin
