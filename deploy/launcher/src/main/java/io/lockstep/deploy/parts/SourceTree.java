@@ -64,7 +64,7 @@ public final class SourceTree
     }
 
     /** The directory of benchmark inputs and results. */
-    Path benchFolder()
+    public Path benchFolder()
     {
         return benchmarks.resolve("bench");
     }
