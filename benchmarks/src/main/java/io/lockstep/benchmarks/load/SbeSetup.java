@@ -2,9 +2,12 @@ package io.lockstep.benchmarks.load;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.OrderRequest;
+import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
+import io.lockstep.tools.Reply;
 import io.lockstep.tools.ToolException;
 
 import java.util.concurrent.TimeUnit;
@@ -32,10 +35,26 @@ public final class SbeSetup implements AccountSetup
         this.accounts = accounts;
     }
 
-    /** Sends Genesis, which must be the first command on a new cluster. */
+    /**
+     * Sends Genesis, which must be the first command on a new cluster. It takes the highest feature level that the
+     * nodes know, because a baseline's may be of an earlier release.
+     */
     public void begin(final long chainId)
     {
-        step(() -> client.send((exchange) -> exchange.genesis(chainId)).requireApplied("genesis"));
+        step(() -> begin(chainId, FeatureLevel.LATEST));
+    }
+
+    private void begin(final long chainId, final int level)
+    {
+        final Reply reply = client.send((exchange) -> exchange.genesis(chainId, level));
+        if (RejectCode.INVALID_REFERENCE_DATA.name().equals(reply.code()) && level > 0)
+        {
+            begin(chainId, level - 1);
+        }
+        else
+        {
+            reply.requireApplied("genesis");
+        }
     }
 
     @Override

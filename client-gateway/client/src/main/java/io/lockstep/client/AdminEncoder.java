@@ -77,7 +77,7 @@ final class AdminEncoder
         return MessageHeaderEncoder.ENCODED_LENGTH + updateAccount.encodedLength();
     }
 
-    int genesis(final long chainId)
+    int genesis(final long chainId, final int featureLevel)
     {
         if (0 == chainId)
         {
@@ -87,7 +87,7 @@ final class AdminEncoder
         genesis.wrapAndApplyHeader(target.buffer(), target.offset(), header)
             .correlationId(target.correlationId())
             .chainId(chainId)
-            .featureLevel(FeatureLevel.LATEST);
+            .featureLevel(featureLevel);
         return MessageHeaderEncoder.ENCODED_LENGTH + genesis.encodedLength();
     }
 

@@ -594,7 +594,13 @@ public abstract class ExchangeCommands
      */
     public final long genesis(final long chainId)
     {
-        return tracker.send(GenesisAtLevelEncoder.TEMPLATE_ID, admin.genesis(chainId));
+        return genesis(chainId, io.lockstep.sbe.FeatureLevel.LATEST);
+    }
+
+    /** As {@link #genesis(long)}, at a lower feature level, such as that of nodes of an earlier release. */
+    public final long genesis(final long chainId, final int featureLevel)
+    {
+        return tracker.send(GenesisAtLevelEncoder.TEMPLATE_ID, admin.genesis(chainId, featureLevel));
     }
 
     /**
