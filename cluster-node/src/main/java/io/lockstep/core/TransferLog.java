@@ -37,7 +37,7 @@ final class TransferLog
     private final RequestId scratchId = new RequestId();
     private final int maxSize;
     private final OffHeapMemory memory = new OffHeapMemory(PAGE_LENGTH);
-    /** The ring is paged, so that it grows without a copy. This maps its pages to pages of the memory. */
+    /** The page table, from ring page to memory page. Paging lets the ring grow without a copy. */
     private final int[] pages;
     private int pageCount;
     /** The head of a list of expired pages, which are linked by their first int. */

@@ -144,7 +144,7 @@ public final class ExchangeNode implements AutoCloseable
         return new ExchangeNode(configuration, new WakeupGroup(), (status, disk) -> service.apply(status));
     }
 
-    /** Starts a node whose exchange service is wrapped, as by a profiler. */
+    /** Starts a node whose exchange service is wrapped in a decorator, such as a tracer. */
     public static ExchangeNode launchWrapped(
         final NodeConfiguration configuration, final UnaryOperator<DeferringService> wrapper)
     {

@@ -18,7 +18,7 @@ public final class OrdersById
      * most. A collision costs a cache miss, whereas an extra bucket costs only four bytes.
      */
     private int bucketCount = INITIAL_BUCKETS;
-    /** Covers the next power of two from the bucket count. */
+    /** The bucket count rounded up to a power of two, minus one. */
     private int mask = INITIAL_BUCKETS - 1;
     private int size;
 

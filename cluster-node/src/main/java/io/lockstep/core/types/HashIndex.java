@@ -97,13 +97,6 @@ public final class HashIndex
         return (int)shards[shard(hash)][slot];
     }
 
-    /** Replaces a reference that is in the table by another non-zero reference. */
-    public void replace(final long hash, final int reference, final int other)
-    {
-        final long[] slots = shards[shard(hash)];
-        slots[slotOf(slots, pack(hash, reference))] = pack(hash, other);
-    }
-
     /** Adds a non-zero reference. */
     public void add(final long hash, final int reference)
     {
