@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class OrdersByIdTest
 {
@@ -35,5 +36,8 @@ class OrdersByIdTest
                 table.remove(orders.at(known));
             }
         }
+        // A table that never spread its orders would also agree, but with long chains.
+        final long heads = expected.keySet().stream().filter((id) -> expected.get(id) == table.peek(id)).count();
+        assertTrue(2 * heads > expected.size(), heads + " of " + expected.size() + " head a chain, seed " + seed);
     }
 }
