@@ -1,6 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.memory.SortedLongPairs;
 import io.lockstep.core.types.Quantities;
 
 import java.util.Arrays;
@@ -27,6 +28,8 @@ final class TrailingStops
     private final OffHeapMemory records;
     private final Order order;
     private final Order neighbour;
+    /** Best prices in ticks, the oldest order's first. Each applies to the orders numbered up to its key. */
+    private final SortedLongPairs bests = new SortedLongPairs();
     /**
      * The trailing distances in use, in basis points, ascending. Each distance has a queue of orders; firsts and lasts
      * hold its head and tail at the same index.
@@ -35,10 +38,6 @@ final class TrailingStops
     private int[] firsts = new int[4];
     private int[] lasts = new int[4];
     private int queueCount;
-    /** Best prices, the oldest order's first. Each applies to the orders numbered up to its entry in upToNumber. */
-    private long[] bestTicks = new long[8];
-    private long[] upToNumber = new long[8];
-    private int bestCount;
     private int oldest;
     private int newest;
     private long lastNumber;
@@ -56,7 +55,7 @@ final class TrailingStops
 
     private void forgetAll()
     {
-        bestCount = 0;
+        bests.truncate(0);
         lastNumber = 0;
         nearestTicks = isSell ? 0 : Long.MAX_VALUE;
     }
@@ -234,24 +233,24 @@ final class TrailingStops
         {
             return;
         }
-        final boolean isNewBest = 0 == bestCount || isBetter(ticks, bestTicks[bestCount - 1]);
+        final boolean isNewBest = 0 == bests.size() || isBetter(ticks, newestBest());
         keepBest(ticks);
         if (isNewBest)
         {
-            nearestTicks = triggerTicks(isSell, bestTicks[0], distances[0]);
+            nearestTicks = triggerTicks(isSell, bests.value(0), distances[0]);
         }
     }
 
     /** Replaces all stored best prices that are no better than this price. */
     private void keepBest(final long ticks)
     {
-        while (bestCount > 0 && !isBetter(bestTicks[bestCount - 1], ticks))
+        while (bests.size() > 0 && !isBetter(newestBest(), ticks))
         {
-            bestCount--;
+            bests.truncate(bests.size() - 1);
         }
-        if (0 == bestCount || upToNumber[bestCount - 1] < lastNumber)
+        if (0 == bests.size() || bests.key(bests.size() - 1) < lastNumber)
         {
-            addBest(ticks);
+            bests.put(lastNumber, ticks);
         }
     }
 
@@ -260,26 +259,16 @@ final class TrailingStops
         return isSell ? ticks > other : ticks < other;
     }
 
-    private void addBest(final long ticks)
+    private long newestBest()
     {
-        if (bestCount == bestTicks.length)
-        {
-            bestTicks = Arrays.copyOf(bestTicks, 2 * bestCount);
-            upToNumber = Arrays.copyOf(upToNumber, 2 * bestCount);
-        }
-        bestTicks[bestCount] = ticks;
-        upToNumber[bestCount++] = lastNumber;
+        return bests.value(bests.size() - 1);
     }
 
     /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
     long bestTicks(final Order stop)
     {
-        if (0 == bestCount)
-        {
-            return Quantities.NULL_VALUE;
-        }
-        final int found = Arrays.binarySearch(upToNumber, 0, bestCount, records.getLong(extension(stop) + NUMBER));
-        return bestTicks[found < 0 ? -found - 1 : found];
+        return 0 == bests.size() ? Quantities.NULL_VALUE :
+            bests.value(bests.ceilingIndex(records.getLong(extension(stop) + NUMBER)));
     }
 
     /**
@@ -310,14 +299,11 @@ final class TrailingStops
         {
             return;
         }
-        if (bestCount > 0 && bestTicks[bestCount - 1] == best)
+        if (bests.size() > 0 && newestBest() == best)
         {
-            upToNumber[bestCount - 1] = lastNumber;
+            bests.truncate(bests.size() - 1);
         }
-        else
-        {
-            addBest(best);
-        }
+        bests.put(lastNumber, best);
         comesNearer(triggerTicks(isSell, best, restored.trailingBps()));
     }
 }

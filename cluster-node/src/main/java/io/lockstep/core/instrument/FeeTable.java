@@ -1,10 +1,8 @@
 package io.lockstep.core.instrument;
 
+import io.lockstep.core.memory.SortedLongPairs;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Invariants;
-import org.agrona.collections.Long2LongHashMap;
-
-import java.util.Arrays;
 
 /**
  * Maker and taker fee rates by fee group, in parts per million.
@@ -21,10 +19,8 @@ public final class FeeTable
     /** No packed pair of rates equals this, because a taker rate is never negative. */
     private static final long NO_RATES = -1L;
 
-    private final Long2LongHashMap ratesByKey = new Long2LongHashMap(NO_RATES);
+    private final SortedLongPairs ratesByKey = new SortedLongPairs();
     private final int maxSize;
-    private long[] keys = new long[16];
-    private int size;
 
     FeeTable(final int maxSize)
     {
@@ -49,14 +45,19 @@ public final class FeeTable
         return 0 == feeGroupId ? instrument.takerFeePpm() : taker(inForce(instrument, feeGroupId));
     }
 
+    private long stored(final int feeGroupId, final int instrumentId)
+    {
+        return ratesByKey.get(key(feeGroupId, instrumentId), NO_RATES);
+    }
+
     private long inForce(final Instrument instrument, final int feeGroupId)
     {
-        final long here = ratesByKey.get(key(feeGroupId, instrument.instrumentId()));
+        final long here = stored(feeGroupId, instrument.instrumentId());
         if (NO_RATES != here)
         {
             return here;
         }
-        final long everywhere = ratesByKey.get(key(feeGroupId, EVERYWHERE));
+        final long everywhere = stored(feeGroupId, EVERYWHERE);
         return NO_RATES != everywhere ? everywhere : pack(instrument.makerFeePpm(), instrument.takerFeePpm());
     }
 
@@ -64,13 +65,13 @@ public final class FeeTable
     public boolean isSet(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
-        return pack(makerFeePpm, takerFeePpm) == ratesByKey.get(key(feeGroupId, instrumentId));
+        return pack(makerFeePpm, takerFeePpm) == stored(feeGroupId, instrumentId);
     }
 
     /** Whether {@link #set} would fit: the table has room, or the entry exists. */
     public boolean hasRoom(final int feeGroupId, final int instrumentId)
     {
-        return size < maxSize || NO_RATES != ratesByKey.get(key(feeGroupId, instrumentId));
+        return size() < maxSize || NO_RATES != stored(feeGroupId, instrumentId);
     }
 
     /**
@@ -81,50 +82,34 @@ public final class FeeTable
     {
         Invariants.require(feeGroupId > 0 && areRates(makerFeePpm, takerFeePpm), "rates were checked");
         Invariants.require(hasRoom(feeGroupId, instrumentId), "room for rates was checked");
-        final long key = key(feeGroupId, instrumentId);
-        if (NO_RATES == ratesByKey.put(key, pack(makerFeePpm, takerFeePpm)))
-        {
-            insert(key);
-        }
-    }
-
-    private void insert(final long key)
-    {
-        if (size == keys.length)
-        {
-            keys = Arrays.copyOf(keys, size * 2);
-        }
-        final int index = -1 - Arrays.binarySearch(keys, 0, size, key);
-        System.arraycopy(keys, index, keys, index + 1, size - index);
-        keys[index] = key;
-        size++;
+        ratesByKey.put(key(feeGroupId, instrumentId), pack(makerFeePpm, takerFeePpm));
     }
 
     public int size()
     {
-        return size;
+        return ratesByKey.size();
     }
 
     /** Returns the group of the entry at an index. Entries are sorted by group, then by instrument id. */
     public int feeGroupId(final int index)
     {
-        return (int)(keys[index] >>> 32);
+        return (int)(ratesByKey.key(index) >>> 32);
     }
 
     /** Returns the instrument id of the entry at an index, or {@link #EVERYWHERE}. */
     public int instrumentId(final int index)
     {
-        return (int)keys[index];
+        return (int)ratesByKey.key(index);
     }
 
     public int makerFeePpm(final int index)
     {
-        return maker(ratesByKey.get(keys[index]));
+        return maker(ratesByKey.value(index));
     }
 
     public int takerFeePpm(final int index)
     {
-        return taker(ratesByKey.get(keys[index]));
+        return taker(ratesByKey.value(index));
     }
 
     private static long key(final int feeGroupId, final int instrumentId)

@@ -154,7 +154,7 @@ final class Mutants
         add("trailing distance rounded down", "book/TrailingStops.java",
             "Quantities.shareRoundedUp(bestTicks, ppm)", "Quantities.shareRoundedDown(bestTicks, ppm)");
         add("trailing stop takes the best price before it", "book/TrailingStops.java",
-            "if (0 == bestCount || upToNumber[bestCount - 1] < lastNumber)", "if (0 == bestCount)");
+            "if (0 == bests.size() || bests.key(bests.size() - 1) < lastNumber)", "if (0 == bests.size())");
         add("trailing stop triggers at its stop price", "MatchingEngine.java",
             "if (0 == order.trailingBps() || waiting.isFollowing(order))", "if (order.trailingBps() >= 0)");
         add("gtd expires one nanosecond late", "book/ExpiryQueue.java",
