@@ -10,18 +10,20 @@ import io.lockstep.core.memory.OffHeapRecord;
  * <p>
  * Each group is one 64-byte cache line: four Bloom filter words and the heads of eight chains.
  * <p>
- * A Bloom filter cannot delete an id, so four filters are used in rotation. New ids go to the newest filter. When that
- * filter holds a third of the window's ids, the oldest filter is cleared and becomes the newest. The other three
- * filters together still cover the whole window.
+ * A Bloom filter cannot delete an id, so four filters are used in rotation. New ids go to the newest filter. Shortly
+ * before that filter is full, the three newest cover the whole window. Each further id then clears a few groups of the
+ * oldest filter, which becomes the newest when it is empty.
  */
 final class ClosedOrderIdFilter
 {
     private static final int FILTERS = 4;
     private static final int CHAINS = 8;
+    private static final int GROUPS_CLEARED_PER_ID = 4;
     private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
 
     private final Group group;
     private final int groupMask;
+    private final int clearingIds;
     private final int idsPerFilter;
     private int newestFilter;
     private int leftInFilter;
@@ -35,7 +37,8 @@ final class ClosedOrderIdFilter
         final int groupCount = Math.max(1, capacity / (2 * CHAINS));
         group = new Group(new OffHeapMemory((long)groupCount * Group.LENGTH).clear());
         groupMask = groupCount - 1;
-        idsPerFilter = window / (FILTERS - 1) + 1;
+        clearingIds = Math.max(1, groupCount / GROUPS_CLEARED_PER_ID);
+        idsPerFilter = (window + clearingIds) / (FILTERS - 1) + 1;
         leftInFilter = idsPerFilter;
     }
 
@@ -67,23 +70,27 @@ final class ClosedOrderIdFilter
     /** Adds a closed order at a ring position, counted from 1. Returns the previous head of its chain, or 0. */
     int add(final int idHash, final int position)
     {
-        if (0 == leftInFilter)
+        if (--leftInFilter < clearingIds)
         {
-            beginFilter();
+            clearOldestFilter();
         }
-        leftInFilter--;
         final long spread = spread(idHash);
         group(spread).addToFilter(newestFilter, bitsOf(spread));
         return group.latest(chain(spread), position);
     }
 
-    private void beginFilter()
+    /** Clears the next few groups, and rotates the filters after the last. */
+    private void clearOldestFilter()
     {
-        leftInFilter = idsPerFilter;
-        newestFilter = newestFilter + 1 & FILTERS - 1;
-        for (int number = 0; number <= groupMask; number++)
+        final int oldestFilter = newestFilter + 1 & FILTERS - 1;
+        for (int i = 0; i < GROUPS_CLEARED_PER_ID; i++)
         {
-            group.at(number).clearFilter(newestFilter);
+            group.at(leftInFilter * GROUPS_CLEARED_PER_ID + i & groupMask).clearFilter(oldestFilter);
+        }
+        if (0 == leftInFilter)
+        {
+            leftInFilter = idsPerFilter;
+            newestFilter = oldestFilter;
         }
     }
 
