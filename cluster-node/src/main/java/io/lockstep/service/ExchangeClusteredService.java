@@ -56,6 +56,8 @@ public final class ExchangeClusteredService implements DeferringService
     {
         this(status, UnaryOperator.identity(),
             (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, disk));
+        verdicts.commands.preTouch();
+        verdicts.requests.preTouch();
     }
 
     /** @param between lets tests insert a listener between the core and the event publishers. */

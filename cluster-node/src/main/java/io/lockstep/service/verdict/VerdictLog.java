@@ -10,6 +10,9 @@ import io.lockstep.core.types.Invariants;
  * A bucket holds the position of its latest verdict, and each verdict links to the previous one. Positions only grow,
  * so a chain ends at the first position that has left the ring, and removal never updates the index. The memory is
  * allocated once.
+ * <p>
+ * Nearly every lookup is for a new key, and following a link is a cache miss. A bucket therefore also holds a 16-bit
+ * Bloom filter of its chain's keys, which is reset when the whole chain has left the ring.
  */
 public final class VerdictLog
 {
@@ -26,6 +29,9 @@ public final class VerdictLog
     private static final int CORRELATION_ID = 56;
     private static final int VALUE = 64;
     private static final int RESULT = 72;
+    /** The remaining 48 bits hold the positions of nine years at a million commands a second. */
+    private static final int FILTER_BITS = 16;
+    private static final long FILTER_MASK = (1L << FILTER_BITS) - 1;
 
     private final int capacity;
     private final long retentionNs;
@@ -73,13 +79,24 @@ public final class VerdictLog
         }
     }
 
+    /** Commits the ring's pages now, so that no command takes a page fault there. The log must be empty. */
+    public void preTouch()
+    {
+        Invariants.require(0 == size(), "only an empty log is overwritten");
+        allocate();
+        records.clear();
+    }
+
     public void add(final Verdict verdict)
     {
         Invariants.require(!isFull(), "room for a verdict was made");
         allocate();
         final long at = offset(tail);
         final long bucket = bucket(verdict.key);
-        records.putLong(at + PREVIOUS, buckets.getLong(bucket));
+        final long entry = buckets.getLong(bucket);
+        final long previous = entry >>> FILTER_BITS;
+        final long filter = previous < head ? 0 : entry & FILTER_MASK;
+        records.putLong(at + PREVIOUS, previous);
         records.putLong(at + KEY, verdict.key);
         records.putLong(at + DIGEST, verdict.digest);
         records.putLong(at + ACCOUNT_ID, verdict.accountId);
@@ -89,14 +106,15 @@ public final class VerdictLog
         records.putLong(at + CORRELATION_ID, verdict.correlationId);
         records.putLong(at + VALUE, verdict.value);
         records.putLong(at + RESULT, verdict.packResult());
-        buckets.putLong(bucket, tail++);
+        buckets.putLong(bucket, tail++ << FILTER_BITS | filter | filterBits(verdict.key));
         oldestClusterTimeNs = Math.min(oldestClusterTimeNs, verdict.clusterTimeNs);
     }
 
     /** Reads the latest verdict with this key. Returns false if there is none or its digest differs. */
     public boolean find(final long key, final long digest, final Verdict found)
     {
-        long position = head == tail ? 0 : buckets.getLong(bucket(key));
+        final long entry = head == tail ? 0 : buckets.getLong(bucket(key));
+        long position = 0 == (filterBits(key) & ~entry) ? entry >>> FILTER_BITS : 0;
         while (position >= head && records.getLong(offset(position) + KEY) != key)
         {
             position = records.getLong(offset(position) + PREVIOUS);
@@ -176,6 +194,12 @@ public final class VerdictLog
             }
         }
         return Hashing64.finish(hash);
+    }
+
+    /** Chooses two bits by the key's top byte, because its low bits choose the bucket. */
+    private static long filterBits(final long key)
+    {
+        return 1L << (key >>> 60) | 1L << (key >>> 56 & FILTER_BITS - 1);
     }
 
     private long offset(final long position)

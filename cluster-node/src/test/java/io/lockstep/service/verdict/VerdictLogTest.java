@@ -1,0 +1,37 @@
+package io.lockstep.service.verdict;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.SplittableRandom;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class VerdictLogTest
+{
+    private static final int CAPACITY = 16;
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
+    void shouldFindExactlyTheKeysThatAreInTheRing(final long seed)
+    {
+        final long[] keys = new SplittableRandom(Long.getLong("lockstep.seed", seed)).longs(2_000).toArray();
+        final VerdictLog log = new VerdictLog(CAPACITY, 1);
+        final Verdict verdict = new Verdict();
+        log.preTouch();
+        for (int newest = 0; newest < keys.length; newest++)
+        {
+            if (log.isFull())
+            {
+                log.removeOldest(0, verdict);
+            }
+            verdict.key = keys[newest];
+            verdict.digest = newest;
+            log.add(verdict);
+            for (int i = Math.max(0, newest - 3 * CAPACITY); i <= newest; i++)
+            {
+                assertEquals(newest - i < CAPACITY, log.find(keys[i], i, verdict), "key " + i + " after " + newest);
+            }
+        }
+    }
+}
