@@ -35,8 +35,9 @@ import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.WireValues;
 import io.lockstep.service.verdict.Verdict;
-import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 
@@ -68,8 +69,9 @@ final class ExecutionReportPublisher implements ExchangeEvents
 
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder();
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(REPORT_LENGTH);
-    private final ExpandableArrayBuffer keptBack = new ExpandableArrayBuffer(REPORT_LENGTH);
+    /** Off-heap, because C1 checks the array type on each copy from the heap. */
+    private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
+    private final UnsafeBuffer keptBack = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
     private final CommandContext command;
     private final ConnectedSessions sessions;
     private final EventPublisher eventPublisher;
@@ -165,7 +167,7 @@ final class ExecutionReportPublisher implements ExchangeEvents
         }
     }
 
-    private void send(final ConnectedSession session, final ExpandableArrayBuffer encoded)
+    private void send(final ConnectedSession session, final UnsafeBuffer encoded)
     {
         if (isSending)
         {

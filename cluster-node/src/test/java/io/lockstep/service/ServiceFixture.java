@@ -79,6 +79,7 @@ final class ServiceFixture
         final List<DirectBuffer> replies = new ArrayList<>();
         final List<ConnectedSession> receivers = new ArrayList<>();
         boolean isNearlyFull;
+        boolean isLeader = true;
 
         KeptEgress(final NodeStatus status)
         {
@@ -88,7 +89,7 @@ final class ServiceFixture
         @Override
         boolean isSending()
         {
-            return true;
+            return isLeader;
         }
 
         @Override
