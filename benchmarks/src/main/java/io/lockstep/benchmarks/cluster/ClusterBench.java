@@ -13,6 +13,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -126,7 +127,7 @@ public final class ClusterBench implements Callable<Integer>
         final ClusterReport report = new ClusterReport(settings.isSleeping());
         for (int round = 1; round <= rounds; round++)
         {
-            for (final Kind kind : EnumSet.range(Kind.ECHO, null == baselineDir ? Kind.EXCHANGE : Kind.BASELINE))
+            for (final Kind kind : order(round, null != baselineDir))
             {
                 System.err.println("round " + round + " of " + rounds + ": " + kind.name().toLowerCase(Locale.ROOT));
                 report.addRound(kind, measure(kind, settings));
@@ -143,6 +144,20 @@ public final class ClusterBench implements Callable<Integer>
             plot.write(plotFile);
         }
         return 0 == report.lost() && report.regressions().isEmpty() ? 0 : 1;
+    }
+
+    /**
+     * Swaps the exchange and the baseline in every second round. The later one reuses the pages that the earlier one
+     * has freed. The earlier one needs more pages than the echo has freed, and a hypervisor supplies those slowly.
+     */
+    private static List<Kind> order(final int round, final boolean hasBaseline)
+    {
+        final List<Kind> kinds = new ArrayList<>(EnumSet.range(Kind.ECHO, hasBaseline ? Kind.BASELINE : Kind.EXCHANGE));
+        if (0 == round % 2)
+        {
+            Collections.reverse(kinds.subList(1, kinds.size()));
+        }
+        return kinds;
     }
 
     private Map<BenchLoad, BenchResult> measure(final Kind kind, final ClusterSettings settings) throws IOException

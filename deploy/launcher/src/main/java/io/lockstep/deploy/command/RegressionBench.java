@@ -18,7 +18,7 @@ import java.util.stream.Stream;
     name = "bench regression",
     description = "Compare this checkout with another, such as the last release, in interleaved rounds: the core's " +
         "throughput, then the cluster with durable and backoff, and with fast and yield. The exit code is 1 if a " +
-        "headline figure is over 10 %% worse in every round. It takes about half an hour.")
+        "headline figure is over 10 %% worse in every round. It takes 15 to 30 minutes.")
 final class RegressionBench implements Callable<Integer>
 {
     @Parameters(paramLabel = "DIR", description = "The other checkout, built with mvn -DskipTests package.")
@@ -49,8 +49,8 @@ final class RegressionBench implements Callable<Integer>
         int worst = 0;
         for (final List<String> command : List.of(
             ToolCommandFactory.comparison(sources, arguments("--part=throughput", work)),
-            ToolCommandFactory.cluster(sources, arguments("--profile=durable", "--idle=backoff")),
-            ToolCommandFactory.cluster(sources, arguments("--profile=fast", "--idle=yield"))))
+            ToolCommandFactory.clusterAsUp(sources, arguments("--profile=durable", "--idle=backoff")),
+            ToolCommandFactory.clusterAsUp(sources, arguments("--profile=fast", "--idle=yield"))))
         {
             // A regression does not hide the later benchmarks, but a usage error would only repeat.
             if (worst < CommandLine.ExitCode.USAGE)

@@ -20,6 +20,7 @@ final class JvmCommandBuilder
 {
     /** With this many cores or fewer, one JVM's C2 compiler starves the other processes for minutes. */
     static final int FEW_CORES = 4;
+    static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
     private final List<String> options = new ArrayList<>();
     private final Path java;
@@ -54,7 +55,7 @@ final class JvmCommandBuilder
      */
     JvmCommandBuilder quickCompiler()
     {
-        return !hasFewCores() ? this : options("-XX:TieredStopAtLevel=1");
+        return !hasFewCores() ? this : options(C1_ONLY);
     }
 
     /**
