@@ -55,6 +55,7 @@ public final class ApiRequestFilter implements RequestDispatcher
     private final RenderQueue commandRenderer = new RenderQueue();
     private final QueryTimeLimiter readTimeLimits = new QueryTimeLimiter();
     private final SlowClientTracker unsentAnswers = new SlowClientTracker(SlowClientTracker.MAX_BYTES);
+    private RequestInterceptor interceptor = RequestInterceptor.NONE;
 
     /**
      * A request with named parameters, as the WebSocket API sends them.
@@ -142,7 +143,7 @@ public final class ApiRequestFilter implements RequestDispatcher
                 readParams(call.params(), request);
                 admit(call, route, key);
             }
-            handle(call, route);
+            handle(call, route, request.apiKey());
         });
     }
 
@@ -165,11 +166,11 @@ public final class ApiRequestFilter implements RequestDispatcher
                 admit(call, route, route.isSigned() ?
                     current(request.signer().get()) : find(request.apiKey(), request.address()));
             }
-            handle(call, route);
+            handle(call, route, request.apiKey());
         });
     }
 
-    private void handle(final HttpCall call, final Router.Route route)
+    private void handle(final HttpCall call, final Router.Route route, final String apiKey)
     {
         meter.weigh(call, call.address());
         final long clientId = null == call.key() ? -AddressRateLimiter.keyOf(call.address()) : call.accountId();
@@ -177,7 +178,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         call.admitted(
             new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
         call.whenSized((bytes) -> meter.chargeAnswer(call, bytes));
-        call.handle(route.handler());
+        call.handle(interceptor.intercept(call, apiKey, route.handler()));
     }
 
     @Override
@@ -217,6 +218,17 @@ public final class ApiRequestFilter implements RequestDispatcher
     public void addRoutes(final Consumer<Router> routes)
     {
         routes.accept(router);
+    }
+
+    /** Call it before the server starts. */
+    public void interceptWith(final RequestInterceptor newInterceptor)
+    {
+        interceptor = newInterceptor;
+    }
+
+    public RequestInterceptor interceptor()
+    {
+        return interceptor;
     }
 
     public RequestMetrics counts()
@@ -309,15 +321,18 @@ public final class ApiRequestFilter implements RequestDispatcher
         // Always read both, because some clients also sign requests that need no signature.
         final String timestamp = params.optional("timestamp");
         final String recvWindow = params.optional("recvWindow");
-        final long expiresAtUs = route.isSigned() ?
-            RecvWindowValidator.check(timestamp, recvWindow, epochMicros.getAsLong()) : Long.MAX_VALUE;
+        // The cluster keeps the true time, so an injected clock offset is taken off the request's times again.
+        final long offsetUs = interceptor.clockOffsetUs(key);
+        final long expiresAtUs = !route.isSigned() ? Long.MAX_VALUE :
+            RecvWindowValidator.check(timestamp, recvWindow, epochMicros.getAsLong() + offsetUs) - offsetUs;
         require(key, permission);
         if ((Permission.READ == permission || Permission.TRADE == permission) && params.has("user_id") &&
             params.optionalId("user_id", key.accountId()) != key.accountId())
         {
             throw ApiErrors.foreignAccount();
         }
-        call.signedBy(key, route.isSigned() ? params.optionalTimeNs("timestamp", 0) : 0, expiresAtUs);
+        call.signedBy(
+            key, route.isSigned() ? params.optionalTimeNs("timestamp", 0) - offsetUs * 1_000 : 0, expiresAtUs);
     }
 
     /** Throws unless the key has the permission. READ and TRADE also need a key with an account. */

@@ -17,6 +17,7 @@ import io.lockstep.gateway.security.Permission;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
+import io.netty.channel.Channel;
 import org.agrona.collections.MutableReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * One API request and its single response. The request is parsed on the event loop. Any thread may reply, and a second
@@ -46,9 +48,9 @@ public final class HttpCall
     private final String method;
     private final String path;
     private final Params params;
-    private final ReplySink sink;
     private final DeferringExecutor handOff;
     private final AtomicBoolean isAnswered = new AtomicBoolean();
+    private ReplySink sink;
     private ErrorStyle errorStyle = ErrorStyle.BINANCE;
     private ResponseTimeUnit answerTimes = ResponseTimeUnit.MILLISECOND;
     private String acceptedTypes = "";
@@ -349,13 +351,25 @@ public final class HttpCall
         sizeListener = listener;
     }
 
+    /** Passes the response through another sink, which gets the present one. Call it before the handler runs. */
+    public void divert(final UnaryOperator<ReplySink> wrapper)
+    {
+        sink = wrapper.apply(sink);
+    }
+
+    /** The client's connection, or null if unknown. */
+    public Channel channel()
+    {
+        return sink.channel();
+    }
+
     void cameFrom(final InetAddress client)
     {
         address = client;
     }
 
     /** The client's IP address, or null if unknown. */
-    InetAddress address()
+    public InetAddress address()
     {
         return address;
     }
@@ -396,12 +410,12 @@ public final class HttpCall
         return answerTimes.of(timeNs);
     }
 
-    String method()
+    public String method()
     {
         return method;
     }
 
-    String path()
+    public String path()
     {
         return path;
     }

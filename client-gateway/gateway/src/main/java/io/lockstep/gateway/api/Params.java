@@ -111,7 +111,7 @@ public final class Params
     }
 
     /** Visits each parameter as it was sent. Does not mark it as read. */
-    void forEach(final BiConsumer<String, List<String>> action)
+    public void forEach(final BiConsumer<String, List<String>> action)
     {
         params.forEach((param) -> action.accept(param.name, param.values));
     }

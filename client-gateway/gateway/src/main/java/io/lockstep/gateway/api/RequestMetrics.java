@@ -5,6 +5,7 @@ import io.lockstep.metrics.Histogram;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
+import io.netty.channel.Channel;
 
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,12 @@ public final class RequestMetrics
         void route(final Router.Route found)
         {
             route = found;
+        }
+
+        @Override
+        public Channel channel()
+        {
+            return client.channel();
         }
 
         @Override

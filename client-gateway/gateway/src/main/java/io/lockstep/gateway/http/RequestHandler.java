@@ -5,6 +5,7 @@ import io.lockstep.gateway.json.JsonWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -73,6 +74,12 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         {
             this.context = context;
             this.asked = asked;
+        }
+
+        @Override
+        public Channel channel()
+        {
+            return context.channel();
         }
 
         @Override

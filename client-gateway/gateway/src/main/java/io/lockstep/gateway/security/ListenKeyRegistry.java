@@ -89,6 +89,13 @@ public final class ListenKeyRegistry
         }
     }
 
+    /** Returns the API key that opened a listen key; null if there is no such listen key. */
+    public ApiKey ownerOf(final String name)
+    {
+        final ListenKey known = byName.get(name);
+        return null == known ? null : known.owner();
+    }
+
     /** Returns a listen key's account; {@link ApiKey#NO_ACCOUNT} if the listen key is unknown or expired. */
     public long accountOf(final String name)
     {

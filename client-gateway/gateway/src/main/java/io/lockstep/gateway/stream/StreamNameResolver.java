@@ -40,6 +40,12 @@ public final class StreamNameResolver
         return isListenKey(name) && ApiKey.NO_ACCOUNT == listenKeys.accountOf(name);
     }
 
+    /** Returns the API key that opened a listen key; null for any other name. */
+    public ApiKey ownerOf(final String name)
+    {
+        return listenKeys.ownerOf(name);
+    }
+
     /** Registers a listener for listen keys that are closed explicitly. It may be called on any thread. */
     public void whenEnded(final Consumer<String> listener)
     {

@@ -270,7 +270,7 @@ final class ApiConnection extends WebSocketConnection
         final int subscriptionId = nextSubscriptionId++;
         readers.put(Integer.toString(subscriptionId), key);
         subscribe(Integer.toString(subscriptionId), new Subscription(
-            topic, this, "{\"" + SUBSCRIPTION_ID + "\":" + subscriptionId + ",\"event\":"));
+            topic, readerOf(topic, key), "{\"" + SUBSCRIPTION_ID + "\":" + subscriptionId + ",\"event\":"));
         reply(message, (json) ->
         {
             json.writeStartObject();

@@ -102,7 +102,9 @@ final class ApiSession
     ApiKey authenticateInWindow(final ClientMessage message)
     {
         final ApiKey signer = verifySignature(message);
-        RecvWindowValidator.check(text(message, "timestamp"), text(message, "recvWindow"), epochMicros.getAsLong());
+        final long nowUs = epochMicros.getAsLong() + gate.interceptor().clockOffsetUs(signer);
+        RecvWindowValidator.check(text(message, "timestamp"), text(message, "recvWindow"), nowUs);
+        gate.interceptor().admit(message.method(), signer, address);
         return signer;
     }
 

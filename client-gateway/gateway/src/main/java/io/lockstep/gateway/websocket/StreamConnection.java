@@ -79,7 +79,8 @@ final class StreamConnection extends WebSocketConnection
 
     void read(final Map<String, Topic> streams)
     {
-        streams.forEach((name, topic) -> subscribe(name, new Subscription(topic, this, opening(name))));
+        streams.forEach((name, topic) ->
+            subscribe(name, new Subscription(topic, readerOf(topic, names.ownerOf(name)), opening(name))));
         for (final String name : streams.keySet())
         {
             if (StreamNameResolver.isListenKey(name))

@@ -43,6 +43,7 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
     private final LongSupplier epochMicros;
     private final AtomicInteger count = new AtomicInteger();
     private final Set<WebSocketConnection> connections = ConcurrentHashMap.newKeySet();
+    private StreamInterceptor interceptor = StreamInterceptor.NONE;
 
     public WebSocketAcceptor(
         final StreamHub hub,
@@ -58,6 +59,12 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
         this.limits = limits;
         gate.whenVoid((key) -> connections.forEach((connection) -> connection.endKey(key)));
         names.whenEnded((name) -> connections.forEach((connection) -> connection.endListenKey(name)));
+    }
+
+    /** Call it before the server starts. */
+    public void interceptWith(final StreamInterceptor newInterceptor)
+    {
+        interceptor = newInterceptor;
     }
 
     @Override
@@ -106,6 +113,10 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
                 "streams", "a connection reads at most " + limits.maxStreams() + ", not " + streams.size());
         }
         gate.charge(address, streams.size() / StreamConnection.STREAMS_PER_WEIGHT);
+        if (isApi)
+        {
+            gate.interceptor().admit("GET " + API, null, address);
+        }
         enter(context);
         if (isApi)
         {
@@ -132,6 +143,7 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
         context.pipeline().addLast(
             connection.fragmentMeter(), new Utf8FrameValidator(false),
             new WebSocketFrameAggregator(limits.maxMessageBytes()), connection);
+        connection.interceptWith(interceptor);
         connections.add(connection);
         context.channel().closeFuture().addListener((closed) -> connections.remove(connection));
     }

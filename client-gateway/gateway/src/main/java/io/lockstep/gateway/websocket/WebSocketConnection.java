@@ -54,6 +54,7 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     /** A topic may be subscribed to under several names. Only the first subscription delivers its messages. */
     private final Map<Topic, Set<Subscription>> byTopic = new HashMap<>();
     private final IntConsumer meter;
+    private StreamInterceptor interceptor = StreamInterceptor.NONE;
     private ChannelHandlerContext context;
     private Future<?> nextPing;
     private Future<?> end;
@@ -146,6 +147,17 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     final Map<String, Subscription> subscriptions()
     {
         return subscriptions;
+    }
+
+    final void interceptWith(final StreamInterceptor newInterceptor)
+    {
+        interceptor = newInterceptor;
+    }
+
+    /** The reader for a new subscription. The key is that of a user data stream, and null for a market stream. */
+    final Subscription.Reader readerOf(final Topic topic, final ApiKey key)
+    {
+        return interceptor.intercept(this, topic, key, context.channel(), this::endWithServer);
     }
 
     final void subscribe(final String name, final Subscription subscription)
