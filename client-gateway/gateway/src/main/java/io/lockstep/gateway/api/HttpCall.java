@@ -12,7 +12,6 @@ import io.lockstep.gateway.limits.QueryTimeLimiter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
-import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
@@ -220,6 +219,12 @@ public final class HttpCall
         return key;
     }
 
+    /** Whether the API key gets Binance's answer where that differs from a released one. */
+    public boolean hasBinanceRule()
+    {
+        return null != key && key.hasBinanceRule();
+    }
+
     public boolean permits(final Permission permission)
     {
         return key.permits(permission);
@@ -325,8 +330,7 @@ public final class HttpCall
         final String origin = key.key() + ' ' + method + ' ' + canonicalPath() + ' ' + partNumber + ' ' + step;
         return RequestKey.of(
             signedAtNs,
-            ClientOrderIdRule.BINANCE == key.clientOrderIdRule() ?
-                ClientOrderIdReuse.AFTER_CLOSE : ClientOrderIdReuse.AS_COMMAND,
+            hasBinanceRule() ? ClientOrderIdReuse.AFTER_CLOSE : ClientOrderIdReuse.AS_COMMAND,
             origin.getBytes(StandardCharsets.UTF_8), signedBytes.get());
     }
 
@@ -500,8 +504,9 @@ public final class HttpCall
             500, -1000, "An unknown error occurred while processing the request.", "see the gateway's log", null));
     }
 
-    public void fail(final ApiException error)
+    public void fail(final ApiException cause)
     {
+        final ApiException error = cause.variant(hasBinanceRule());
         if (error.retryAfterSeconds() > 0)
         {
             header("Retry-After", error.retryAfterSeconds());

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api;
 
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.projection.OrderState;
@@ -29,10 +30,13 @@ public record OrderIdentifier(long orderId, String clientOrderId)
     {
         if (hasBoth() && !clientOrderId.equals(order.clientOrderId()))
         {
-            throw RejectCodeMapper.errorOf(
+            final ApiException error = RejectCodeMapper.errorOf(
                 RejectCode.UNKNOWN_ORDER, request,
                 "the ids name two orders: the client order id of order " + orderId + " is " +
                 order.clientOrderId() + ", not " + clientOrderId);
+
+            throw RejectCodeMapper.Request.QUERY != request ? error :
+                error.forBinanceKeys(-2039, "Client order ID is not correct for this order ID.");
         }
     }
 }

@@ -230,6 +230,13 @@ public final class Params
     /** A client order id or transfer id of 1 to 36 legal characters; null if absent. */
     public String optionalRequestId(final String name)
     {
+        if ("".equals(peek(name)) && name.endsWith("ClientOrderId"))
+        {
+            throw name.startsWith("orig") || name.startsWith("cancelOrig") ?
+                ApiErrors.empty(name).forBinanceKeys(-1119, "Original client order ID was empty.") :
+                ApiErrors.empty(name).forBinanceKeys(-1118, "New client order ID was empty.");
+        }
+
         final String text = optional(name);
         if (null != text && !REQUEST_ID.matcher(text).matches())
         {

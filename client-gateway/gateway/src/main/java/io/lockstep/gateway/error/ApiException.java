@@ -17,6 +17,7 @@ public final class ApiException extends RuntimeException
     private final String detail;
     private final RejectCode reject;
     private long retryAfterSeconds;
+    private ApiException binanceError;
 
     /**
      * @param code Binance's error code, negative.
@@ -61,6 +62,20 @@ public final class ApiException extends RuntimeException
     public long retryAfterSeconds()
     {
         return retryAfterSeconds;
+    }
+
+    /** Gives keys with Binance's rule another code and message. Other keys keep the released ones. */
+    public ApiException forBinanceKeys(final int binanceCode, final String binanceMessage)
+    {
+        binanceError = new ApiException(httpStatus, binanceCode, binanceMessage, detail, reject);
+
+        return this;
+    }
+
+    /** This error as a key with or without Binance's rule gets it. */
+    public ApiException variant(final boolean hasBinanceRule)
+    {
+        return hasBinanceRule && null != binanceError ? binanceError : this;
     }
 
     ApiException retryAfter(final long seconds)

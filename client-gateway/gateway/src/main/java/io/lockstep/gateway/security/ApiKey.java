@@ -125,6 +125,11 @@ public final class ApiKey
         return options.clientOrderIdRule();
     }
 
+    public boolean hasBinanceRule()
+    {
+        return ClientOrderIdRule.BINANCE == clientOrderIdRule();
+    }
+
     public boolean requiresRouteSignature()
     {
         return options.requiresRouteSignature();

@@ -36,7 +36,8 @@ public enum CancelRestriction
                 return restriction;
             }
         }
-        throw ApiErrors.invalid(PARAMETER, "must be ONLY_NEW or ONLY_PARTIALLY_FILLED");
+        throw ApiErrors.invalid(PARAMETER, "must be ONLY_NEW or ONLY_PARTIALLY_FILLED")
+            .forBinanceKeys(-1145, "Invalid cancelRestrictions");
     }
 
     /** Rejects an open order with another status. A closed order passes, and the exchange rejects its cancel. */
