@@ -32,7 +32,7 @@ class ClusterReportTest
         "9000 | 1050 | 100 | ''",
         " 500 |  500 |  80 | 512 orders in flight: orders/s",
         " 500 |  500 | 200 | ''"})
-    void shouldFindOnlyFiguresThatAreWorseInEveryRound(
+    void shouldFindOnlyFiguresThatAreWorseBeyondTheNoise(
         final long firstNs, final long secondNs, final double ratePerSecond, final String expected)
     {
         add(Kind.BASELINE, 1_000, 100);

@@ -17,9 +17,9 @@ public record Baseline(String classpath)
 {
     /** The description of the {@code --baseline} option. */
     public static final String HELP = "A built checkout to measure in the same rounds. The exit code is 1 if a " +
-        "headline figure is over 10 %% worse than its own in every round. Needs at least 5 rounds.";
+        "headline figure is over 10 %% worse than its own, beyond the noise. Needs at least 5 rounds.";
 
-    /** With fewer rounds, noise alone would often make one side lose all of them. */
+    /** With fewer rounds, noise alone would often look like a loss. */
     private static final int MIN_ROUNDS = 5;
 
     /** @throws ParameterException if the checkout is not built, or the rounds are too few. */

@@ -8,6 +8,8 @@ import java.util.Locale;
 public final class RoundValues
 {
     private static final double TOLERANCE = 1.1;
+    /** Noise alone exceeds this many standard errors in under 1 % of the runs with five rounds. */
+    private static final double STANDARD_ERRORS = 4;
 
     private final double[] values;
 
@@ -32,10 +34,16 @@ public final class RoundValues
         return new RoundValues(ratios);
     }
 
-    /** Whether every round's value is over 10 % above the other's value of that round. */
+    /**
+     * Whether these values are over 10 % above the other's on average, and beyond the noise. This is a paired t-test
+     * of the rounds' log ratios, so more rounds detect a smaller or less steady loss. It needs at least two rounds.
+     */
     public boolean isClearlyAbove(final RoundValues other)
     {
-        return other.ratioOf(this).min() > TOLERANCE;
+        final double[] logs = Arrays.stream(other.ratioOf(this).values).map(Math::log).toArray();
+        final double mean = Arrays.stream(logs).average().orElseThrow();
+        final double variance = Arrays.stream(logs).map((log) -> (log - mean) * (log - mean)).sum() / (logs.length - 1);
+        return mean > Math.log(TOLERANCE) && mean > STANDARD_ERRORS * Math.sqrt(variance / logs.length);
     }
 
     /** The median in bold, then the minimum and the maximum. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
     name = "bench regression",
     description = "Compare this checkout with another, such as the last release, in interleaved rounds: the core's " +
         "throughput, then the cluster with durable and backoff, and with fast and yield. The exit code is 1 if a " +
-        "headline figure is over 10 %% worse in every round. It takes 15 to 30 minutes.")
+        "headline figure is over 10 %% worse, beyond the noise. It takes 15 to 30 minutes.")
 final class RegressionBench implements Callable<Integer>
 {
     @Parameters(paramLabel = "DIR", description = "The other checkout, built with mvn -DskipTests package.")
