@@ -14,6 +14,7 @@ import io.lockstep.settings.StoreCredentials;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -69,6 +70,9 @@ public final class GatewayConfiguration
     private static final Setting<String> VENUE = KEYS.add(
         "venue.mic", Rule.matching("four capital letters or digits", Pattern.compile("[A-Z0-9]{4}")), "XXXX",
         "market identifier code (MIC) in the pre-trade and post-trade transparency data");
+    private static final Setting<Long> SYNTHETIC_PAST_SEED = KEYS.addOptional(
+        "candles.synthetic.seed", Rule.number(Long.MIN_VALUE, Long.MAX_VALUE, ""), "none",
+        "for test exchanges only: random seed of made-up candles before each market's first trade");
     private static final Setting<Path> TLS_CERTIFICATE_FILE = KEYS.addOptional("http.tls.certificate.file",
         Rule.readableFile(), "none", "PEM certificate chain, leaf first; enables HTTPS instead of HTTP");
     private static final Setting<Path> TLS_KEY_FILE = KEYS.addOptional(
@@ -213,6 +217,11 @@ public final class GatewayConfiguration
     String cqlKeyspace()
     {
         return values.get(CQL_KEYSPACE);
+    }
+
+    Optional<Long> syntheticPastSeed()
+    {
+        return Optional.ofNullable(values.get(SYNTHETIC_PAST_SEED));
     }
 
     String venue()

@@ -83,6 +83,7 @@ public final class GatewayServer implements AutoCloseable
             TimeUnit.MILLISECONDS.toNanos(configuration.readTimeoutMs()),
             SystemNanoClock.INSTANCE,
             new SystemEpochMicroClock()::microTime);
+        configuration.syntheticPastSeed().ifPresent(agent::enableSyntheticPast);
         final StreamHub hub = new StreamHub();
         final LongSupplier epochMicros = new SystemEpochMicroClock()::microTime;
         agent.observe(new StreamPublisher(hub, epochMicros));

@@ -121,6 +121,8 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
                 new OrderFlowGenerator(configuration.seed(), run, markets, dollars(lastPrices));
             trading = new TradingLoop(session, setup, flow, new StepThrottle(QUIET_STEP_NS, ACTIVE_STEP_NS));
             trading.begin();
+            trading.open(
+                markets.stream().filter((market) -> 0 == lastPrices.getOrDefault(market.httpSymbol(), 0.0)).toList());
             waitingFor = null;
             LOGGER.info("trading {} with seed {}, run {}",
                 markets.stream().map(Market::httpSymbol).toList(), configuration.seed(), run);

@@ -46,6 +46,13 @@ final class OrderFlowGenerator
         books.forEach((book) -> book.build(orders));
     }
 
+    /** Trades once in a quoted market. The synthetic past of its candles ends at its first trade. */
+    void open(final Market market, final Consumer<OrderCommand> orders)
+    {
+        books.stream().filter((book) -> book.market.equals(market))
+            .forEach((book) -> book.take(book.middleTicks(), orders));
+    }
+
     /** Advances one market, round robin. Prices move once per round. */
     void step(final Consumer<OrderCommand> orders)
     {

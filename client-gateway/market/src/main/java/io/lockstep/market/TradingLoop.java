@@ -4,6 +4,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.tools.ToolException;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 
 /**
@@ -41,6 +42,18 @@ final class TradingLoop
     {
         cancelQuotes();
         flow.quoteAll(unsent::add);
+        flush();
+    }
+
+    /** Makes one trade in each of these markets, and waits for the responses. */
+    void open(final List<Market> markets)
+    {
+        markets.forEach((market) -> flow.open(market, unsent::add));
+        flush();
+    }
+
+    private void flush()
+    {
         while (!unsent.isEmpty() || !session.isQuiet())
         {
             sendUnsent();

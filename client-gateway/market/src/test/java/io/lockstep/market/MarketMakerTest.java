@@ -75,6 +75,29 @@ class MarketMakerTest
         assertTrue(values(get(market.maker().port(), "/status"), "lastRefusal").size() == 1);
     }
 
+    @Test
+    void hasAPastAtOnceThatOutlivesARestart() throws IOException
+    {
+        market.start();
+        for (final String symbol : List.of("BTCUSDT", "ETHUSDT", "SOLUSDT", "ETHBTC"))
+        {
+            Await.until("a past", () -> !"[]".equals(get("/api/v3/klines?interval=1d&symbol=" + symbol)));
+        }
+        final String path = "/api/v3/klines?symbol=BTCUSDT&interval=1m&limit=1000";
+        final long untilMs = send(HttpRequest.newBuilder(market.gatewayUrl().resolve(path))).headers()
+            .firstValueAsLong("X-Lockstep-Synthetic-Until").orElseThrow();
+        final String past = get(path + "&endTime=" + (untilMs - 1));
+        final String[] candles = past.split("],\\[");
+        final String trades = get("/api/v3/trades?symbol=BTCUSDT");
+
+        assertEquals(1_000, candles.length);
+        assertEquals('"' + values(trades, "price").get(0) + '"', candles[999].split(",")[4]);
+        assertTrue(Long.parseLong(values(trades, "time").get(0)) >= untilMs, trades);
+        market.stopGateway();
+        market.startGateway();
+        Await.until("the same past", () -> past.equals(get(path + "&endTime=" + (untilMs - 1))));
+    }
+
     /** More than the whole book has: what is there is sold to, and soon there is as much again. */
     @Test
     void refillsAnEmptiedBook() throws IOException

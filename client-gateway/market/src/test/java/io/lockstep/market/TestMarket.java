@@ -50,6 +50,7 @@ final class TestMarket implements AutoCloseable
         final Properties properties = new Properties();
         properties.setProperty("http.port", "" + gatewayUrl.getPort());
         properties.setProperty("http.rehearsal.orders", "0");
+        properties.setProperty("candles.synthetic.seed", "1");
         properties.setProperty("cluster.ingress", cluster.ingressEndpoints());
         properties.setProperty("cluster.archives", cluster.archiveEndpoints());
         properties.setProperty("cluster.key.file", cluster.keyFile(TestPrincipals.GATEWAY).toString());

@@ -106,6 +106,12 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
         feed.observe(observer);
     }
 
+    /** See {@link ReadModel#enableSyntheticPast}. Call this before the agent runs. */
+    public void enableSyntheticPast(final long seed)
+    {
+        feed.model().enableSyntheticPast(seed);
+    }
+
     /** Receives the cluster's replies. The link must call it on the agent's thread. */
     ExchangeListener listener()
     {

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A run of consecutive candles.
  *
- * @param candles oldest first; there are none before the market's first trade.
+ * @param candles oldest first; only a test market has any before its first trade.
  * @param isWhole false if the page needs evicted candles; it is then empty.
  * @param keptFromMs the epoch time from which the candles are complete.
  */

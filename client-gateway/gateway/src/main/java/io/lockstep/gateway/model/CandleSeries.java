@@ -40,6 +40,12 @@ final class CandleSeries
         return keptFromMs;
     }
 
+    /** The price of the market's first trade; 0 if there is none, or its candle was evicted. */
+    long firstPrice()
+    {
+        return candles.isEmpty() || Long.MIN_VALUE != keptFromMs ? 0 : candles.get(0).openPrice;
+    }
+
     /** Returns whether the trade opened a new candle. A trade with an earlier time joins the newest candle. */
     boolean add(final long timeMs, final TradeView trade)
     {

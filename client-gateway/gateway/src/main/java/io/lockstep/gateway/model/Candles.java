@@ -1,7 +1,10 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.Instrument;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,6 +23,9 @@ public final class Candles
     private final List<CandleSeries> lengths;
     private long firstTradeMs = NEVER;
     private long lastTradeMs;
+    private Instrument instrument;
+    private long pastSeed;
+    private SyntheticPast past;
 
     Candles(final CandleEvictor pool)
     {
@@ -38,6 +44,30 @@ public final class Candles
     public long lastTradeMs()
     {
         return lastTradeMs;
+    }
+
+    /** Precedes the first trade with a {@link SyntheticPast}. */
+    void enablePast(final long seed, final Instrument ofInstrument)
+    {
+        pastSeed = seed;
+        instrument = ofInstrument;
+    }
+
+    /** The epoch time before which the candles are made up; empty if none are. */
+    public OptionalLong syntheticUntilMs()
+    {
+        return null == past() ? OptionalLong.empty() : OptionalLong.of(past.endMs());
+    }
+
+    /** Null if the past is not enabled, or the first trade is not known. */
+    private SyntheticPast past()
+    {
+        if (null == past && null != instrument)
+        {
+            final long firstPrice = lengths.get(lengths.size() - 1).firstPrice();
+            past = 0 == firstPrice ? null : new SyntheticPast(pastSeed, instrument, firstTradeMs, firstPrice);
+        }
+        return past;
     }
 
     void add(final TradeView trade)
@@ -89,13 +119,16 @@ public final class Candles
         {
             return new CandlePage(candles, true, series.keptFromMs());
         }
-        long beginMs = Math.max(firstBeginMs, interval.beginOf(firstTradeMs, offsetMs));
-        if (beginMs <= lastBeginMs && beginMs < series.keptFromMs())
+        final boolean hasPast = null != past();
+        long beginMs = Math.max(firstBeginMs, interval.beginOf(hasPast ? past.beginMs() : firstTradeMs, offsetMs));
+        final boolean isBeforeTrades = Math.min(lastBeginMs, interval.shift(beginMs, limit - 1L, offsetMs)) <
+            interval.beginOf(firstTradeMs, offsetMs);
+        if (beginMs <= lastBeginMs && beginMs < series.keptFromMs() && !isBeforeTrades)
         {
             return new CandlePage(candles, false, series.keptFromMs());
         }
         int index = series.indexOf(beginMs);
-        long price = series.priceBefore(index);
+        long price = hasPast && beginMs <= firstTradeMs ? past.lastPrice() : series.priceBefore(index);
         while (beginMs <= lastBeginMs && candles.size() < limit)
         {
             final long nextMs = interval.shift(beginMs, 1, offsetMs);
@@ -104,6 +137,10 @@ public final class Candles
             candles.add(sums.toCandle(nextMs - 1));
             price = sums.closePrice;
             beginMs = nextMs;
+        }
+        if (hasPast)
+        {
+            past.addTo(candles);
         }
         return new CandlePage(candles, true, series.keptFromMs());
     }

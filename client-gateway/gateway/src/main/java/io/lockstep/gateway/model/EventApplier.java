@@ -115,6 +115,7 @@ final class EventApplier implements EventListener
     {
         state.referenceData = state.referenceData.with(event);
         state.bookOf(event.instrumentId());
+        state.enablePast();
     }
 
     @Override

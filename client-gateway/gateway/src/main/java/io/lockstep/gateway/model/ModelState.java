@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -32,6 +33,8 @@ final class ModelState
     /** The open orders that a {@link ModelWriter} has yet to write; null while there are none. */
     OpenOrderCursor cursor;
     HistoryGap missing;
+    /** The seed of the candles before each market's first trade. It is configured, and never saved. */
+    OptionalLong pastSeed = OptionalLong.empty();
     long revenueAccountId;
     long chainId;
     long eventSeq;
@@ -103,6 +106,13 @@ final class ModelState
             book.take(bookOf(instrumentId));
             books.put(instrumentId, book);
         });
+    }
+
+    /** Gives every market a synthetic past, if a seed is configured. */
+    void enablePast()
+    {
+        pastSeed.ifPresent((seed) -> referenceData.instruments().forEach(
+            (instrument) -> bookOf(instrument.instrumentId()).candles().enablePast(seed, instrument)));
     }
 
     FeeRates fees(final int feeGroupId, final int instrumentId)

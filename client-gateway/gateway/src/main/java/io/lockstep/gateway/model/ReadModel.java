@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * The gateway's in-memory projection of the event stream: reference data, accounts, balances, orders, trades and price
@@ -42,6 +43,13 @@ public final class ReadModel
     public void listen(final ModelListener modelListener)
     {
         state.listener = modelListener;
+    }
+
+    /** Precedes each market's first trade with made-up candles. For test exchanges only. */
+    public void enableSyntheticPast(final long seed)
+    {
+        state.pastSeed = OptionalLong.of(seed);
+        state.enablePast();
     }
 
     /** Passes the orders that an account cancels to a collector, until {@link #detach}. */
@@ -178,6 +186,8 @@ public final class ReadModel
     {
         other.state.keepBooks(state);
         other.state.listener = state.listener;
+        other.state.pastSeed = state.pastSeed;
+        other.state.enablePast();
         other.state.cancelCollectors.putAll(state.cancelCollectors);
         applier = other.applier;
         state = other.state;

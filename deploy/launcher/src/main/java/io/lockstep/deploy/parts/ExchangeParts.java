@@ -287,10 +287,12 @@ public final class ExchangeParts
             model.file=%s
             cql.contact=127.0.0.1:%d
             operations.processes=%s
-            """.formatted(settings.ports().gateway(), cluster(instance, settings.ports(), "gateway"),
+            %s""".formatted(settings.ports().gateway(), cluster(instance, settings.ports(), "gateway"),
             instance.aeronDir(Instance.GATEWAY), instance.apiKeysFile(),
             instance.data(Instance.GATEWAY).resolve("read-model"), settings.ports().cql(),
-            processes(settings.ports()));
+            processes(settings.ports()),
+            settings.marketSeed().isEmpty() ? "" :
+                "candles.synthetic.seed=" + settings.marketSeed().getAsLong() + "\n");
     }
 
     private static String processes(final PortLayout ports)

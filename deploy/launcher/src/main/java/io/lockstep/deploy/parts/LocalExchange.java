@@ -111,8 +111,23 @@ public final class LocalExchange
                 wanted.ports(), wanted.profile(), settings.chainId(), settings.kafkaClusterId(),
                 wanted.marketSeed().isPresent() ? wanted.marketSeed() : settings.marketSeed(), settings.stores(),
                 wanted.isLowLatency()));
+            if (settings.marketSeed().isEmpty() && wanted.marketSeed().isPresent())
+            {
+                restartGateway();
+            }
         }
         new Credentials().createMissing(instance);
+    }
+
+    /** A running gateway learns the seed of the market's past only at its start. */
+    private void restartGateway()
+    {
+        if (supervisor.livePid(Instance.GATEWAY).isPresent())
+        {
+            final ProcessSpec gateway = spec(Instance.GATEWAY);
+            supervisor.stop(Instance.GATEWAY, STOP_TIMEOUT_MS);
+            supervisor.awaitReady(List.of(start(gateway)), Await.TIMEOUT_MS);
+        }
     }
 
     private void save(final InstanceSettings settings)

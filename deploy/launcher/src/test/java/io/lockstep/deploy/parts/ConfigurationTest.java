@@ -43,6 +43,13 @@ class ConfigurationTest
     }
 
     @Test
+    void shouldGiveTheGatewayTheSeedOfAMarket() throws IOException
+    {
+        assertEquals(
+            "7", load(ExchangeParts.renderGateway(instance, settings.withMarket(7))).get("candles.synthetic.seed"));
+    }
+
+    @Test
     void shouldRenderEveryKeyOfTheGateway() throws IOException
     {
         final Properties gateway = load(ExchangeParts.renderGateway(instance, settings));

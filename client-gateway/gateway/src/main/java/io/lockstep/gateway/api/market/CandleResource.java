@@ -64,6 +64,8 @@ public final class CandleResource
         return cluster.withModel(call, (model) ->
         {
             final Candles candles = model.book(instrument.instrumentId()).candles();
+            candles.syntheticUntilMs().ifPresent((untilMs) ->
+                call.header("X-Lockstep-Synthetic-Until", call.time(TimeUnit.MILLISECONDS.toNanos(untilMs))));
             final long latestMs =
                 Math.max(TimeUnit.MICROSECONDS.toMillis(epochMicros.getAsLong()), candles.lastTradeMs());
             final long endMs = Math.min(TimeUnit.NANOSECONDS.toMillis(times.endNs()), latestMs);

@@ -60,6 +60,25 @@ class CandleRoutesTest
             .map((match) -> Long.parseLong(match.group(1)) - MIDNIGHT_MS).toList();
     }
 
+    @Test
+    void shouldHaveAPastOnlyIfConfiguredAndOnlyInCandles()
+    {
+        trade(MIDNIGHT_MS + 1, 5_000_000, Side.BUY);
+        final String klines = "/api/v3/klines?symbol=BTCUSDT&interval=1m";
+        final List<String> others = List.of("trades", "aggTrades", "ticker/tradingDay", "ticker", "avgPrice").stream()
+            .map((route) -> "/api/v3/" + route + "?symbol=BTCUSDT").toList();
+        final List<String> before = others.stream().map((path) -> http.get(path).body()).toList();
+        assertEquals(List.of(0L), openTimes("interval=1m&limit=3"));
+        assertTrue(http.get(klines).headers().firstValue("X-Lockstep-Synthetic-Until").isEmpty());
+
+        http.cluster.model.enableSyntheticPast(1);
+
+        assertEquals(List.of(-2 * MINUTE_MS, -MINUTE_MS, 0L), openTimes("interval=1m&limit=3"));
+        assertEquals(
+            MIDNIGHT_MS, http.get(klines).headers().firstValueAsLong("X-Lockstep-Synthetic-Until").orElseThrow());
+        assertEquals(before, others.stream().map((path) -> http.get(path).body()).toList());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"klines", "uiKlines"})
     void shouldTellAllOfACandle(final String route)
