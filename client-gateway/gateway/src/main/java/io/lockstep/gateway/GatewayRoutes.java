@@ -19,6 +19,7 @@ import io.lockstep.gateway.api.admin.ApiKeyResource;
 import io.lockstep.gateway.api.legacy.LegacyResource;
 import io.lockstep.gateway.api.legacy.TransferResource;
 import io.lockstep.gateway.api.market.CandleResource;
+import io.lockstep.gateway.api.market.DerivativesResource;
 import io.lockstep.gateway.api.market.MarketResource;
 import io.lockstep.gateway.api.market.TickerResource;
 import io.lockstep.gateway.api.market.TradesResource;
@@ -73,6 +74,7 @@ public final class GatewayRoutes
         new ApiSpecResource().addTo(router);
         new WebPageResource(port).addTo(router);
         new MarketResource(port, meter, epochMicros).addTo(router);
+        new DerivativesResource(epochMicros).addTo(router);
         new TradesResource(port, history).addTo(router);
         new TransparencyResource(port, history, venue, epochMicros).addTo(router);
         new CandleResource(port, epochMicros).addTo(router);

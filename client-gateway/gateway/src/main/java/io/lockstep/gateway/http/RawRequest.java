@@ -25,11 +25,17 @@ public record RawRequest(
     byte[] body,
     InetAddress address)
 {
+    private static final String JSON = "application/json";
+
     public SignedPayload signedPayload()
     {
         return SignedPayload.of(method, path, rawQuery, body, !hasJson());
     }
 
+    /**
+     * Whether the body is JSON and not a form. The content decides, because clients mislabel both: Hummingbot sends its
+     * forms as {@code application/json}, and {@code curl -d} sends JSON as a form.
+     */
     public boolean hasJson()
     {
         int at = 0;
@@ -37,12 +43,21 @@ public record RawRequest(
         {
             at++;
         }
-        final boolean isObject = at < body.length && ('{' == body[at] || '[' == body[at]);
-        if (null == contentType)
+        if (at < body.length && ('{' == body[at] || '[' == body[at]))
         {
-            return isObject;
+            return true;
         }
-        return contentType.regionMatches(true, 0, "application/json", 0, 16) ? body.length > 0 :
-            isObject && !contentType.regionMatches(true, 0, "application/x-www-form-urlencoded", 0, 33);
+        return body.length > 0 && null != contentType &&
+            contentType.regionMatches(true, 0, JSON, 0, JSON.length()) && !startsWithParameter();
+    }
+
+    private boolean startsWithParameter()
+    {
+        int at = 0;
+        while (at < body.length && (Character.isLetterOrDigit((char)(body[at] & 0xFF)) || '_' == body[at]))
+        {
+            at++;
+        }
+        return at > 0 && at < body.length && '=' == body[at];
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.security.ApiKeyFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,5 +175,26 @@ public class AuthenticationTest
         assertEquals(httpStatus, response.statusCode(), response.uri() + " " + response.body());
         assertTrue(response.body().contains("\"code\":" + code + ','), response.uri() + " " + response.body());
         assertTrue(response.body().contains("\"msg\":\""), response.body());
+    }
+
+    @Test
+    void shouldReadABodyByItsContentAndNotItsLabel()
+    {
+        final String form = HttpFixture.withTime("asset=BTC");
+        final String path = "/sapi/v3/asset/getUserAsset";
+        http.cluster.script.deposit(HttpFixture.ALICE, EventScript.BTC, 1)
+            .deposit(HttpFixture.ALICE, EventScript.USDT, 1);
+        final String expected = http.form(path, "asset=BTC", http.alice).body();
+        assertTrue(expected.contains("BTC") && !expected.contains("USDT"), expected);
+        assertEquals(expected, http.send(
+            "POST", path, "alice", "application/json", form + "&signature=" + HttpFixture.sign(form, http.alice))
+            .body());
+
+        final String json = "{\"asset\":\"BTC\"}";
+        final String time = HttpFixture.withTime("");
+        assertEquals(expected, http.send(
+            "POST", path + '?' + time + "&signature=" + HttpFixture.sign(time + json, http.alice), "alice", FORM, json)
+            .body());
+        assertError(400, -1100, http.json(path, "asset", http.alice));
     }
 }

@@ -95,8 +95,8 @@ class ServerTest
                 "\"TAKE_PROFIT_LIMIT\"]", "\"icebergAllowed\":true", "\"cancelReplaceAllowed\":true",
             "\"amendAllowed\":true", "\"filterType\":\"ICEBERG_PARTS\",\"limit\":100",
             "\"permissionSets\":[[\"SPOT\"]]",
-            "\"filterType\":\"PRICE_FILTER\",\"minPrice\":\"0.01\",\"maxPrice\":\"1000000.00\",\"tickSize\":\"0.01\"",
-            "\"filterType\":\"LOT_SIZE\",\"minQty\":\"0.000001\",\"maxQty\":\"1000.000000\",\"stepSize\":\"0.000001\"",
+            "\"PRICE_FILTER\",\"minPrice\":\"0.01000000\",\"maxPrice\":\"1000000.00000000\",\"tickSize\":\"0.01000000\"",
+            "\"LOT_SIZE\",\"minQty\":\"0.00000100\",\"maxQty\":\"1000.00000000\",\"stepSize\":\"0.00000100\"",
             "\"filterType\":\"NOTIONAL\",\"minNotional\":\"0.01000000\"", "\"timezone\":\"UTC\"", "\"rateLimits\":["})
         {
             assertTrue(info.contains(field), field + " in " + info);

@@ -137,12 +137,23 @@ public final class EventScript
 
     public EventScript instrument(final int instrumentId, final String symbol)
     {
+        return instrument(instrumentId, symbol, 2, 6, InstrumentCreatedEncoder.referencePriceNullValue());
+    }
+
+    public EventScript instrument(
+        final int instrumentId,
+        final String symbol,
+        final int priceScale,
+        final int quantityScale,
+        final long referencePrice)
+    {
         header(new InstrumentCreatedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .tickSize(1).minPrice(1).maxPrice(100_000_000).lotSize(1).minQuantity(1).maxQuantity(1_000_000_000)
             .minNotional(1_000_000).maxNotional(Long.MAX_VALUE / 4)
-            .referencePrice(InstrumentCreatedEncoder.referencePriceNullValue())
+            .referencePrice(referencePrice)
             .instrumentId(instrumentId).baseAssetId(BTC).quoteAssetId(USDT).maxOpenOrders(200)
-            .makerFeePpm(1_000).takerFeePpm(2_000).priceBandBps(0).priceScale((short)2).quantityScale((short)6)
+            .makerFeePpm(1_000).takerFeePpm(2_000).priceBandBps(0)
+            .priceScale((short)priceScale).quantityScale((short)quantityScale)
             .instrumentStatus(InstrumentStatus.TRADING).reserved((short)0).symbol(symbol).eventHeader());
         return emit();
     }

@@ -6,7 +6,6 @@ import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.RequestRateLimiter;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.api.order.OrderParams;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
@@ -28,7 +27,6 @@ public final class MarketResource
 {
     private static final int DEFAULT_DEPTH = 100;
     private static final int MAX_DEPTH = 5_000;
-    private static final int MAX_ICEBERG_PARTS = 100;
     private static final Pattern PERMISSION = Pattern.compile("SPOT|MARGIN|LEVERAGED|TRD_GRP_[0-9]{3}");
 
     private final ClusterFacade cluster;
@@ -52,9 +50,6 @@ public final class MarketResource
         router.open("GET", "/api/v3/exchangeInfo", this::exchangeInfo);
         router.open("GET", "/api/v3/depth", this::depth);
         router.signed("GET", "/api/v3/rateLimit/order", Permission.READ, sync(this::orderCounts));
-        // Client libraries that also trade futures load all markets at once, and fail without these routes.
-        router.open("GET", "/fapi/v1/exchangeInfo", sync(this::noFutures));
-        router.open("GET", "/dapi/v1/exchangeInfo", sync(this::noFutures));
     }
 
     private void ping(final HttpCall call)
@@ -137,16 +132,6 @@ public final class MarketResource
         call.reply(json.endArray());
     }
 
-    private void noFutures(final HttpCall call)
-    {
-        call.params().requireAllRead();
-        call.reply(serverTime(call, new JsonWriter().beginObject().field("timezone", "UTC"))
-            .beginArray("rateLimits").endArray()
-            .beginArray("exchangeFilters").endArray()
-            .beginArray("symbols").endArray()
-            .endObject());
-    }
-
     private static void symbol(
         final JsonWriter json, final Instrument instrument, final boolean hasPermissionSets)
     {
@@ -174,7 +159,7 @@ public final class MarketResource
             .field("amendAllowed", true)
             .field("isSpotTradingAllowed", true)
             .field("isMarginTradingAllowed", false);
-        filters(json, instrument);
+        FilterJsonWriter.symbolFilters(json, "filters", instrument);
         json.beginArray("permissions").endArray().beginArray("permissionSets");
         if (hasPermissionSets)
         {
@@ -185,40 +170,6 @@ public final class MarketResource
             json, "allowedSelfTradePreventionModes",
             "NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT");
         json.endObject();
-    }
-
-    private static void filters(final JsonWriter json, final Instrument instrument)
-    {
-        final int priceScale = instrument.priceScale();
-        final int quantityScale = instrument.quantityScale();
-        final int quoteScale = instrument.quote().scale();
-        json.beginArray("filters")
-            .beginObject().field("filterType", "PRICE_FILTER")
-            .field("minPrice", instrument.minPrice(), priceScale)
-            .field("maxPrice", instrument.maxPrice(), priceScale)
-            .field("tickSize", instrument.tickSize(), priceScale).endObject();
-        for (final String filterType : new String[]{"LOT_SIZE", "MARKET_LOT_SIZE"})
-        {
-            json.beginObject().field("filterType", filterType)
-                .field("minQty", instrument.minQuantity(), quantityScale)
-                .field("maxQty", instrument.maxQuantity(), quantityScale)
-                .field("stepSize", instrument.lotSize(), quantityScale).endObject();
-        }
-        json.beginObject().field("filterType", "NOTIONAL")
-            .field("minNotional", instrument.minNotional(), quoteScale)
-            .field("applyMinToMarket", true)
-            .field("maxNotional", instrument.maxNotional(), quoteScale)
-            .field("applyMaxToMarket", true)
-            .field("avgPriceMins", 0).endObject();
-        json.beginObject().field("filterType", "ICEBERG_PARTS").field("limit", MAX_ICEBERG_PARTS).endObject();
-        json.beginObject().field("filterType", "MAX_NUM_ORDERS")
-            .field("maxNumOrders", instrument.maxOpenOrders()).endObject();
-        json.beginObject().field("filterType", "TRAILING_DELTA")
-            .field("minTrailingAboveDelta", OrderParams.MIN_TRAILING_DELTA)
-            .field("maxTrailingAboveDelta", OrderParams.MAX_TRAILING_DELTA)
-            .field("minTrailingBelowDelta", OrderParams.MIN_TRAILING_DELTA)
-            .field("maxTrailingBelowDelta", OrderParams.MAX_TRAILING_DELTA).endObject();
-        json.endArray();
     }
 
     private CompletableFuture<Void> depth(final HttpCall call)

@@ -1,11 +1,11 @@
-import { scaleOf } from './decimal.js';
+import { scaleOf, trim } from './decimal.js';
 
 /** The fields that the page needs from each market in exchangeInfo. */
 export function readMarkets(exchangeInfo) {
   return exchangeInfo.symbols.map((symbol) => {
     const filters = Object.fromEntries(symbol.filters.map((filter) => [filter.filterType, filter]));
-    const { tickSize } = filters.PRICE_FILTER;
-    const { stepSize } = filters.LOT_SIZE;
+    const tickSize = trim(filters.PRICE_FILTER.tickSize);
+    const stepSize = trim(filters.LOT_SIZE.stepSize);
     return {
       symbol: symbol.symbol,
       base: symbol.baseAsset,

@@ -105,6 +105,15 @@ class WalletTest
     }
 
     @Test
+    void shouldAnswerWhatBotsAskAtTheirStart()
+    {
+        assertEquals("{\"spotBNBBurn\":false,\"interestBNBBurn\":false}", get("bnbBurn", ""));
+        assertTrue(get("equity/market/exchangeInfo", "recvWindow=10000").endsWith("\"symbols\":[]}"));
+        assertTrue(http.get("/eapi/v1/exchangeInfo").body().endsWith("\"optionSymbols\":[]}"));
+        assertEquals("[]", http.signed("GET", "/fapi/v3/positionRisk", "symbol=BTCUSDT", http.reader).body());
+    }
+
+    @Test
     void shouldTellWhatTheKeyAndTheAccountMayDo()
     {
         assertTrue(get("account/apiRestrictions", "").startsWith(
