@@ -9,10 +9,10 @@ import io.lockstep.gateway.http.ReplySink;
 import io.lockstep.gateway.http.RequestDispatcher;
 import io.lockstep.gateway.http.SlowClientTracker;
 import io.lockstep.gateway.json.FlatJsonParser;
-import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.limits.AddressRateLimiter;
 import io.lockstep.gateway.limits.QueryTimeLimiter;
 import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKey;
@@ -108,9 +108,11 @@ public final class ApiRequestFilter implements RequestDispatcher
     }
 
     @Override
-    public void reject(final ApiException error, final ReplySink sink)
+    public void reject(final ApiException error, final InetAddress address, final ReplySink sink)
     {
-        new HttpCall("", "", new Params(), sink).fail(error);
+        final HttpCall call = new HttpCall("", "", new Params(), sink);
+        meter.reportWeight(call, address);
+        call.fail(error);
     }
 
     @Override
@@ -177,7 +179,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         final Lane lane = route.lane();
         call.admitted(
             new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
-        call.whenSized((bytes) -> meter.chargeAnswer(call, bytes));
+        call.whenSized((httpStatus, bytes) -> meter.chargeAnswer(call, httpStatus, bytes));
         call.handle(interceptor.intercept(call, apiKey, route.handler()));
     }
 
@@ -187,12 +189,9 @@ public final class ApiRequestFilter implements RequestDispatcher
         meter.charge(address, weight);
     }
 
-    /** An address's use of its rate limits, as Binance's JSON array. The array is empty if there are no limits. */
-    public String usedLimits(final InetAddress address)
+    public RateUsage usedWeight(final InetAddress address)
     {
-        final JsonWriter json = new JsonWriter().beginArray();
-        meter.writeUsedWeight(json, address);
-        return json.endArray().toString();
+        return meter.usedWeight(address);
     }
 
     /**

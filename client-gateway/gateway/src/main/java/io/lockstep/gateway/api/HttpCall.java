@@ -9,6 +9,7 @@ import io.lockstep.gateway.http.ReplySink;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.limits.FillRateLimiter;
 import io.lockstep.gateway.limits.QueryTimeLimiter;
+import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -61,7 +63,7 @@ public final class HttpCall
     private InetAddress address;
     private String reason;
     private IntConsumer answerListener;
-    private IntConsumer sizeListener;
+    private SizeListener sizeListener;
     private Requester requester = Requester.ANONYMOUS;
     private RenderQueue renderQueue;
     private QueryTimeLimiter readTimeLimits;
@@ -76,6 +78,12 @@ public final class HttpCall
         BINANCE,
         /** {@code {code,msg}} and the {@code status}, {@code success} and {@code message} fields of the legacy API. */
         LEGACY
+    }
+
+    /** Is called just before the response is sent. */
+    interface SizeListener
+    {
+        void onResponse(int httpStatus, int bodyLength);
     }
 
     /** The response to a sub-request. The error is null on success. */
@@ -349,8 +357,7 @@ public final class HttpCall
         answerListener = listener;
     }
 
-    /** Sets a listener that gets the body's length just before the response is sent. */
-    void whenSized(final IntConsumer listener)
+    void whenSized(final SizeListener listener)
     {
         sizeListener = listener;
     }
@@ -445,6 +452,11 @@ public final class HttpCall
     public void header(final String name, final String value)
     {
         sink.header(name, value);
+    }
+
+    void orderCounts(final List<RateUsage> counts)
+    {
+        sink.orderCounts(counts);
     }
 
     void errorStyle(final ErrorStyle style)
@@ -547,7 +559,7 @@ public final class HttpCall
             }
             if (null != sizeListener)
             {
-                sizeListener.accept(body.length());
+                sizeListener.onResponse(httpStatus, body.length());
             }
             sink.send(httpStatus, contentType, body);
         }

@@ -1,6 +1,8 @@
 package io.lockstep.gateway.api;
 
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ReplySink;
+import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.metrics.Histogram;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
@@ -57,6 +59,18 @@ public final class RequestMetrics
         public void header(final String name, final String value)
         {
             client.header(name, value);
+        }
+
+        @Override
+        public void orderCounts(final List<RateUsage> counts)
+        {
+            client.orderCounts(counts);
+        }
+
+        @Override
+        public void error(final ApiException reason)
+        {
+            client.error(reason);
         }
 
         @Override

@@ -1,14 +1,18 @@
 package io.lockstep.gateway.api;
 
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.limits.AccountOrderLimiter;
 import io.lockstep.gateway.limits.AddressRateLimiter;
 import io.lockstep.gateway.limits.FillRateLimiter;
 import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.OrderRateTracker;
+import io.lockstep.gateway.security.ClientOrderIdRule;
 import org.agrona.concurrent.EpochClock;
 
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +27,9 @@ public final class RequestRateLimiter
     private static final String HEADER = "X-MBX-";
     /** Exempt from rate limits, because a load balancer would take a 429 for a dead gateway. */
     private static final Set<String> HEALTH_CHECKS = Set.of("/livez", "/readyz", "/status", "/metrics");
+    private static final int OK = 200;
+    private static final String EMPTY_LIST = "[]";
+    private static final Set<String> CANCELS = Set.of("/api/v3/order", "/api/v3/orderList", "/api/v3/openOrders");
     /** The number of orders that each route places. */
     private static final Map<String, Integer> NEW_ORDERS = Map.of(
         "/api/v3/order", 1, "/api/v3/order/cancelReplace", 1, "/api/orders", 1, "/api/v1/order/create", 1,
@@ -34,18 +41,6 @@ public final class RequestRateLimiter
     private final RateLimits limits;
     private final EpochClock clock;
     private final Supplier<OrderRateTracker> exchangeRates;
-
-    /** An order rate limit and the current count. */
-    private record OrderCount(long limit, long count)
-    {
-        /** Picks the stricter limit, which is the one that a client must observe. */
-        private OrderCount or(final long otherLimit, final long otherCount)
-        {
-            final boolean isOther =
-                RateLimits.NONE != otherLimit && (RateLimits.NONE == limit || otherLimit < limit);
-            return isOther ? new OrderCount(otherLimit, otherCount) : this;
-        }
-    }
 
     public RequestRateLimiter(
         final RateLimits limits, final EpochClock clock, final Supplier<OrderRateTracker> exchangeRates)
@@ -63,7 +58,7 @@ public final class RequestRateLimiter
     {
         if (null != address && (hasBody || !HEALTH_CHECKS.contains(call.path())))
         {
-            reportWeight(call, addressLimits.use(address, 1));
+            useWeight(call, address, 1);
         }
     }
 
@@ -75,10 +70,15 @@ public final class RequestRateLimiter
         }
     }
 
-    /** Charges extra weight for a large response. The response is still sent; the next request hits the limit. */
-    void chargeAnswer(final HttpCall call, final int bytes)
+    /** Corrects a request's weight once its response is known. */
+    void chargeAnswer(final HttpCall call, final int httpStatus, final int bytes)
     {
-        if (bytes >= 2 * BYTES_PER_WEIGHT && null != call.address() && !HEALTH_CHECKS.contains(call.path()))
+        if (null == call.address())
+        {
+            return;
+        }
+        // A large response is still sent; the next request hits the limit.
+        if (bytes >= 2 * BYTES_PER_WEIGHT && !HEALTH_CHECKS.contains(call.path()))
         {
             final int excess = bytes / BYTES_PER_WEIGHT - RequestWeights.of(call.method(), call.path(), call.params());
             if (excess > 0)
@@ -86,6 +86,18 @@ public final class RequestRateLimiter
                 reportWeight(call, addressLimits.add(call.address(), excess));
             }
         }
+        else if (OK == httpStatus && bytes > EMPTY_LIST.length() && isFreeIfApplied(call))
+        {
+            reportWeight(call, addressLimits.add(call.address(), -1));
+        }
+    }
+
+    /** The order rate bounds these requests. A mass cancel that finds nothing is not bounded, so it keeps its weight. */
+    private static boolean isFreeIfApplied(final HttpCall call)
+    {
+        return null != call.key() && ClientOrderIdRule.BINANCE == call.key().clientOrderIdRule() &&
+            ("POST".equals(call.method()) ? NEW_ORDERS.containsKey(call.path()) :
+            "DELETE".equals(call.method()) && CANCELS.contains(call.path()));
     }
 
     /** Charges the rest of the request's weight, once its parameters are known. */
@@ -94,7 +106,7 @@ public final class RequestRateLimiter
         final int weight = RequestWeights.of(call.method(), call.path(), call.params());
         if (null != address && weight > 1)
         {
-            reportWeight(call, addressLimits.use(address, weight - 1));
+            useWeight(call, address, weight - 1);
         }
         final Integer orders = NEW_ORDERS.get(call.path());
         if ("POST".equals(call.method()) && null != orders)
@@ -103,28 +115,60 @@ public final class RequestRateLimiter
         }
     }
 
-    /** Counts new orders towards the account's rate limits. */
+    /** Counts new orders towards the account's rate limits. The response reports the counts, even if it is a 429. */
     public void countOrders(final HttpCall call, final int orders)
     {
-        fillLimits.require(call.accountId());
-        call.limitFills(fillLimits);
-        final OrderCount[] counts = counts(call.accountId(), orders);
-        call.header(HEADER + "ORDER-COUNT-10S", counts[0].count);
-        call.header(HEADER + "ORDER-COUNT-1D", counts[1].count);
+        try
+        {
+            fillLimits.require(call.accountId());
+            call.limitFills(fillLimits);
+            reportOrders(call, counts(call.accountId(), orders));
+        }
+        catch (final ApiException ex)
+        {
+            reportOrders(call, counts(call.accountId(), 0));
+            throw ex;
+        }
+    }
+
+    private static void reportOrders(final HttpCall call, final List<RateUsage> counts)
+    {
+        call.header(HEADER + "ORDER-COUNT-10S", counts.get(0).count());
+        call.header(HEADER + "ORDER-COUNT-1D", counts.get(1).count());
+        call.orderCounts(counts);
     }
 
     /** The counts for ten seconds and for a day, including the new orders that the exchange has not yet seen. */
-    private OrderCount[] counts(final long accountId, final int orders)
+    private List<RateUsage> counts(final long accountId, final int orders)
     {
-        final AccountOrderLimiter.Counts own = orderLimits.use(accountId, orders);
         final OrderRateTracker exchange = exchangeRates.get();
+        final AccountOrderLimiter.Counts own = orderLimits.use(accountId, orders, exchange.takeFirstFills(accountId));
         final OrderRateTracker.Limits exchangeLimits = exchange.of(accountId);
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(clock.time());
-        return new OrderCount[]{
-            new OrderCount(limits.ordersPerTenSeconds(), own.inTenSeconds())
+        return List.of(
+            RateUsage.ofOrdersInTenSeconds(limits.ordersPerTenSeconds(), own.inTenSeconds())
                 .or(exchangeLimits.perTenSeconds(), exchange.inTenSeconds(accountId, nowNs) + orders),
-            new OrderCount(limits.ordersPerDay(), own.inDay())
-                .or(exchangeLimits.perDay(), exchange.inDay(accountId, nowNs) + orders)};
+            RateUsage.ofOrdersInDay(limits.ordersPerDay(), own.inDay())
+                .or(exchangeLimits.perDay(), exchange.inDay(accountId, nowNs) + orders));
+    }
+
+    private void useWeight(final HttpCall call, final InetAddress address, final int weight)
+    {
+        try
+        {
+            reportWeight(call, addressLimits.use(address, weight));
+        }
+        catch (final ApiException ex)
+        {
+            reportWeight(call, address);
+            throw ex;
+        }
+    }
+
+    /** Reports the used weight without charging any. */
+    void reportWeight(final HttpCall call, final InetAddress address)
+    {
+        reportWeight(call, usedWeight(address).count());
     }
 
     private static void reportWeight(final HttpCall call, final long used)
@@ -133,50 +177,24 @@ public final class RequestRateLimiter
         call.header(HEADER + "USED-WEIGHT-1M", used);
     }
 
+    RateUsage usedWeight(final InetAddress address)
+    {
+        return RateUsage.ofWeight(limits.weightPerMinute(), null == address ? 0 : addressLimits.used(address));
+    }
+
     /** Writes all rate limits, for {@code exchangeInfo}. */
     public void writeLimits(final JsonWriter json)
     {
-        write(json, "REQUEST_WEIGHT", "MINUTE", 1, limits.weightPerMinute(), null);
         final OrderRateTracker.Limits exchange = exchangeRates.get().ofAll();
-        write(json, "ORDERS", "SECOND", 10,
-            new OrderCount(limits.ordersPerTenSeconds(), 0).or(exchange.perTenSeconds(), 0).limit, null);
-        write(json, "ORDERS", "DAY", 1, new OrderCount(limits.ordersPerDay(), 0).or(exchange.perDay(), 0).limit, null);
-    }
-
-    /** Writes the weight limit and the address's used weight. */
-    void writeUsedWeight(final JsonWriter json, final InetAddress address)
-    {
-        write(json, "REQUEST_WEIGHT", "MINUTE", 1, limits.weightPerMinute(),
-            null == address ? 0 : addressLimits.used(address));
+        usedWeight(null).write(json, false);
+        RateUsage.ofOrdersInTenSeconds(limits.ordersPerTenSeconds(), 0).or(exchange.perTenSeconds(), 0)
+            .write(json, false);
+        RateUsage.ofOrdersInDay(limits.ordersPerDay(), 0).or(exchange.perDay(), 0).write(json, false);
     }
 
     /** Writes the order rate limits and the account's counts. */
     public void writeOrderCounts(final JsonWriter json, final long accountId)
     {
-        final OrderCount[] counts = counts(accountId, 0);
-        write(json, "ORDERS", "SECOND", 10, counts[0].limit, counts[0].count);
-        write(json, "ORDERS", "DAY", 1, counts[1].limit, counts[1].count);
-    }
-
-    private static void write(
-        final JsonWriter json,
-        final String type,
-        final String interval,
-        final int intervalNum,
-        final long limit,
-        final Long count)
-    {
-        if (RateLimits.NONE != limit)
-        {
-            json.beginObject().field("rateLimitType", type)
-                .field("interval", interval)
-                .field("intervalNum", intervalNum)
-                .field("limit", limit);
-            if (null != count)
-            {
-                json.field("count", count);
-            }
-            json.endObject();
-        }
+        counts(accountId, 0).forEach((usage) -> usage.write(json, true));
     }
 }

@@ -30,11 +30,14 @@ public final class RequestWeights
             orders(count(params, "batchOrders", '{')));
         WEIGHTS.put("DELETE /api/v3/batchOrders", (params) ->
             orders(1 + count(params, "orderIdList", ',') + count(params, "origClientOrderIdList", ',')));
+        WEIGHTS.put("POST /api/v3/order/test", (params) ->
+            Boolean.parseBoolean(params.peek("computeCommissionRates")) ? 20 : 1);
         put(2, api, "klines", "uiKlines", "avgPrice");
         put(4, api, "aggTrades", "order", "order/amendments", "orderList");
         put(6, api, "openOrderList");
         put(4, "PUT /api/v3/", "order/amend/keepPriority");
         put(20, api, "exchangeInfo", "allOrders", "allOrderList", "account", "account/commission");
+        put(20, api, "myAllocations");
         put(25, api, "trades", "historicalTrades");
         put(40, api, "rateLimit/order");
         put(5, "GET /0/public/", "PreTrade");

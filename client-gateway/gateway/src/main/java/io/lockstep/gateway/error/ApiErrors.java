@@ -171,7 +171,7 @@ public final class ApiErrors
         return new ApiException(
             429, -1003, "Too much request weight used; current limit is " + limit + " request weight per 1 MINUTE. " +
             "Please use WebSocket Streams for live updates to avoid polling the API.",
-            "wait " + seconds + " s, or this address will be banned", null).retryAfter(seconds);
+            "wait " + seconds + " s, or this address will be banned", null).retryInNextWindow(seconds);
     }
 
     /** An IP address kept sending after a 429 and is banned. Times are milliseconds since the epoch. */
@@ -181,7 +181,7 @@ public final class ApiErrors
         return new ApiException(
             418, -1003, "Way too much request weight used; IP banned until " + untilMs +
             ". Please use WebSocket Streams for live updates to avoid bans.",
-            "the ban ends in " + seconds + " s", null).retryAfter(seconds);
+            "the ban ends in " + seconds + " s", null).retryAfter(seconds).bannedUntil(untilMs);
     }
 
     /** An account has exceeded the gateway's order rate limit. */
@@ -202,7 +202,8 @@ public final class ApiErrors
     {
         return new ApiException(
             429, -1015, "Too many new orders; current limit is " + limit + " orders per " + span + '.',
-            "wait " + seconds + " s; nothing was " + (null == reject ? "sent" : "placed"), reject).retryAfter(seconds);
+            "wait " + seconds + " s; nothing was " + (null == reject ? "sent" : "placed"), reject)
+            .retryInNextWindow(seconds);
     }
 
     /** The cluster is unavailable or overloaded. Nothing was sent. */

@@ -11,6 +11,7 @@ public final class ApiException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
     private static final int KEPT_CHARS = 300;
+    private static final long MS_PER_SECOND = 1_000;
 
     private final int httpStatus;
     private final int code;
@@ -18,6 +19,8 @@ public final class ApiException extends RuntimeException
     private final RejectCode reject;
     private long retryAfterSeconds;
     private ApiException binanceError;
+    private boolean isUntilWindowEnd;
+    private long bannedUntilMs;
 
     /**
      * @param code Binance's error code, negative.
@@ -78,9 +81,32 @@ public final class ApiException extends RuntimeException
         return hasBinanceRule && null != binanceError ? binanceError : this;
     }
 
+    /** The epoch time from which the client may retry, if {@link #retryAfterSeconds()} is not 0. */
+    public long retryAtMs(final long nowMs)
+    {
+        if (0 != bannedUntilMs)
+        {
+            return bannedUntilMs;
+        }
+        return (isUntilWindowEnd ? nowMs - nowMs % MS_PER_SECOND : nowMs) + retryAfterSeconds * MS_PER_SECOND;
+    }
+
     ApiException retryAfter(final long seconds)
     {
         retryAfterSeconds = seconds;
+        return this;
+    }
+
+    /** A rate limit's window ends on a whole second, and {@code seconds} is rounded up to it. */
+    ApiException retryInNextWindow(final long seconds)
+    {
+        isUntilWindowEnd = true;
+        return retryAfter(seconds);
+    }
+
+    ApiException bannedUntil(final long timeMs)
+    {
+        bannedUntilMs = timeMs;
         return this;
     }
 

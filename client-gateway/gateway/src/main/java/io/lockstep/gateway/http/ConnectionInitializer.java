@@ -11,8 +11,9 @@ import io.netty.handler.timeout.IdleStateHandler;
 /** Builds the Netty pipeline of each connection. Thread-safe. */
 public final class ConnectionInitializer extends ChannelInitializer<Channel>
 {
-    private static final int MAX_LINE_BYTES = 8 * 1024;
-    private static final int MAX_HEADER_BYTES = 16 * 1024;
+    /** Room for 1,024 streams with the longest names, percent-encoded. */
+    static final int MAX_LINE_BYTES = 64 * 1024;
+    static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final int IDLE_SECONDS = 60;
     /**
      * The keep-alive timeout advertised to clients. It is shorter than the idle timeout, so that no request races with

@@ -1,7 +1,9 @@
 package io.lockstep.gateway.http;
 
 import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.limits.RateUsage;
 import io.netty.channel.Channel;
+import java.util.List;
 
 /** Receives the finished response, on any thread. */
 public interface ReplySink
@@ -18,6 +20,12 @@ public interface ReplySink
     default void header(final String name, final String value)
     {
         // Not every protocol has headers.
+    }
+
+    /** Receives the order rates of a request that places orders. Called before {@link #send}. */
+    default void orderCounts(final List<RateUsage> counts)
+    {
+        // HTTP has them in headers.
     }
 
     /** Receives the error that the response reports. Called before {@link #send}. */

@@ -11,7 +11,7 @@ public interface RequestDispatcher
     void dispatch(RawRequest request, ReplySink sink);
 
     /** Sends the response for an error that the server has found before dispatching. */
-    void reject(ApiException error, ReplySink sink);
+    void reject(ApiException error, InetAddress address, ReplySink sink);
 
     /**
      * Charges weight for traffic without a route, such as a malformed request or a WebSocket handshake. Throws a 429 or

@@ -21,6 +21,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpContentException;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.timeout.IdleStateEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,6 +110,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     private enum ParseError
     {
         MALFORMED(400, -1100, "Illegal characters found in a parameter.", "not an HTTP/1.1 request"),
+        LINE_TOO_LONG(400, -1100, "Illegal characters found in a parameter.",
+            "request line: at most " + ConnectionInitializer.MAX_LINE_BYTES + " bytes; SUBSCRIBE to further streams"),
+        HEADERS_TOO_LONG(400, -1100, "Illegal characters found in a parameter.",
+            "headers: at most " + ConnectionInitializer.MAX_HEADER_BYTES + " bytes"),
         TOO_LARGE(413, -1130, "Data sent for a parameter is not valid.", "body: too large");
 
         private final int httpStatus;
@@ -118,6 +124,20 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
             this.httpStatus = httpStatus;
             this.body = new JsonWriter().beginObject()
                 .field("code", code).field("msg", message).field("detail", detail).endObject().toString();
+        }
+
+        /** The cause is null if the request is well-formed, but of another protocol. */
+        private static ParseError of(final Throwable cause)
+        {
+            if (cause instanceof TooLongHttpLineException)
+            {
+                return LINE_TOO_LONG;
+            }
+            if (cause instanceof TooLongHttpHeaderException)
+            {
+                return HEADERS_TOO_LONG;
+            }
+            return cause instanceof TooLongHttpContentException ? TOO_LARGE : MALFORMED;
         }
     }
 
@@ -138,9 +158,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         if (request.decoderResult().isFailure() || 1 != version.majorVersion() ||
             !"HTTP".equals(version.protocolName()))
         {
-            waiting.add(new QueuedRequest(
-                null, false, request.decoderResult().cause() instanceof TooLongHttpContentException ?
-                ParseError.TOO_LARGE : ParseError.MALFORMED));
+            waiting.add(new QueuedRequest(null, false, ParseError.of(request.decoderResult().cause())));
         }
         else
         {
@@ -245,7 +263,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         }
         catch (final ApiException ex)
         {
-            dispatcher.reject(ex, new Reply(context, new QueuedRequest(next.request(), false, null)));
+            dispatcher.reject(
+                ex, ConnectionLimiter.addressOf(context.channel()),
+                new Reply(context, new QueuedRequest(next.request(), false, null)));
             return;
         }
         connections.beginAnswer(context.channel());

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Limits the new orders of each account per 10 seconds and per UTC day. Thread-safe. */
+/** Limits the unfilled new orders of each account per 10 seconds and per UTC day. Thread-safe. */
 public final class AccountOrderLimiter
 {
     private final Map<Long, Usage> usages = new ConcurrentHashMap<>();
@@ -35,13 +35,17 @@ public final class AccountOrderLimiter
     /**
      * Counts new orders and returns the totals; 0 orders only reads them. Throws HTTP 429, and counts none, if they
      * would exceed a limit.
+     *
+     * @param filledOrders that began to trade since the last call. They are taken off the counts first.
      */
-    public Counts use(final long accountId, final int orders)
+    public Counts use(final long accountId, final int orders, final long filledOrders)
     {
         final long nowMs = clock.time();
         final Usage usage = usages.computeIfAbsent(accountId, (key) -> new Usage());
         synchronized (usage)
         {
+            usage.tenSeconds.add(nowMs, -filledOrders);
+            usage.day.add(nowMs, -filledOrders);
             require(usage.tenSeconds, limits.ordersPerTenSeconds(), orders, "10 SECOND", nowMs);
             require(usage.day, limits.ordersPerDay(), orders, "1 DAY", nowMs);
             return new Counts(usage.tenSeconds.add(nowMs, orders), usage.day.add(nowMs, orders));

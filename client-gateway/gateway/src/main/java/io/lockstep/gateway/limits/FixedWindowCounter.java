@@ -12,6 +12,7 @@ final class FixedWindowCounter
         this.lengthMs = lengthMs;
     }
 
+    /** A negative amount takes the count down to 0 at most. */
     long add(final long nowMs, final long amount)
     {
         final long current = nowMs / lengthMs;
@@ -20,7 +21,7 @@ final class FixedWindowCounter
             window = current;
             count = 0;
         }
-        count += amount;
+        count = Math.max(0, count + amount);
         return count;
     }
 

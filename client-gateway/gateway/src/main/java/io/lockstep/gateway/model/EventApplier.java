@@ -334,11 +334,22 @@ final class EventApplier implements EventListener
         }
         if (beginChange(event.buyerAccountId(), event.buyerOrderId()))
         {
+            countFill(event.buyerOrderId());
             orders.fill(event, Side.BUY, trade);
         }
         if (beginChange(event.sellerAccountId(), event.sellerOrderId()))
         {
+            countFill(event.sellerOrderId());
             orders.fill(event, Side.SELL, trade);
+        }
+    }
+
+    private void countFill(final long orderId)
+    {
+        final OrderView order = orders.projection.order(orderId);
+        if (null != order && 0 == order.cumQuantity())
+        {
+            state.orderRates.firstFill(order.accountId());
         }
     }
 

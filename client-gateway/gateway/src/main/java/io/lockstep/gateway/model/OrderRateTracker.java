@@ -3,6 +3,7 @@ package io.lockstep.gateway.model;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Mirrors the cluster's limits on new orders, and each account's order counts. The read model's thread writes; any
@@ -20,6 +21,8 @@ public final class OrderRateTracker
 
     private final Map<Long, Limits> own = new ConcurrentHashMap<>();
     private final Map<Long, Orders> placed = new ConcurrentHashMap<>();
+    /** Not saved: it serves the gateway's own limiter, which starts empty too. */
+    private final Map<Long, AtomicLong> firstFills = new ConcurrentHashMap<>();
     /** The exchange-wide limits. Null until the first limit is set, since the cluster counts no orders before that. */
     private volatile Limits ofAll;
 
@@ -82,6 +85,22 @@ public final class OrderRateTracker
             final Orders before = placed.getOrDefault(accountId, NO_ORDERS);
             placed.put(accountId, new Orders(timeNs, before.inTenSecondsOf(timeNs) + 1, before.inDayOf(timeNs) + 1));
         }
+    }
+
+    /** An order of the account has traded for the first time. */
+    void firstFill(final long accountId)
+    {
+        final AtomicLong count = firstFills.get(accountId);
+        if (null != count)
+        {
+            count.incrementAndGet();
+        }
+    }
+
+    /** The account's orders that began to trade since the last call for that account; 0 at the first call. */
+    public long takeFirstFills(final long accountId)
+    {
+        return firstFills.computeIfAbsent(accountId, (id) -> new AtomicLong()).getAndSet(0);
     }
 
     /** The exchange-wide limits, for accounts without an override. */

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.http.ReplySink;
 import io.lockstep.gateway.http.RequestBurstLimiter;
 import io.lockstep.gateway.http.ResponseBuffers;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.stream.StreamHub;
@@ -35,7 +38,9 @@ final class ApiConnection extends WebSocketConnection
 {
     private static final int MAX_IN_FLIGHT = 64;
     private static final String SUBSCRIPTION_ID = "subscriptionId";
-    private static final int MAX_SUBSCRIPTIONS = 16;
+    private static final int MAX_SUBSCRIPTIONS = 1_000;
+    /** A method may name the version of the API. */
+    private static final String VERSION_PREFIX = "v3/";
     private static final int OK = 200;
     /** The request weight of methods that have no HTTP route. */
     private static final int SESSION_WEIGHT = 2;
@@ -60,6 +65,38 @@ final class ApiConnection extends WebSocketConnection
     private int inFlight;
     private int nextSubscriptionId;
 
+    /** Receives the response of an HTTP route, on any thread. */
+    private final class Reply implements ReplySink
+    {
+        private final ClientMessage message;
+        private List<RateUsage> orderCounts = List.of();
+        private ApiException error;
+
+        private Reply(final ClientMessage message)
+        {
+            this.message = message;
+        }
+
+        @Override
+        public void orderCounts(final List<RateUsage> counts)
+        {
+            orderCounts = counts;
+        }
+
+        @Override
+        public void error(final ApiException reason)
+        {
+            error = reason;
+        }
+
+        @Override
+        public void send(final int httpStatus, final String contentType, final String body)
+        {
+            final boolean isLimited = null != error && error.retryAfterSeconds() > 0;
+            answer(message, httpStatus, isLimited ? errorOf(error) : ResponseEncoder.raw(body), orderCounts);
+        }
+    }
+
     /**
      * Creates a connection that is not logged on.
      *
@@ -75,7 +112,7 @@ final class ApiConnection extends WebSocketConnection
         final InetAddress address,
         final boolean hasRateLimits)
     {
-        super(hub, (weight) -> gate.charge(address, weight));
+        super(hub, timeUnit, (weight) -> gate.charge(address, weight));
         this.hub = hub;
         this.gate = gate;
         this.epochMicros = epochMicros;
@@ -107,6 +144,12 @@ final class ApiConnection extends WebSocketConnection
                 json.writeEndObject();
             }));
         }
+    }
+
+    @Override
+    void announceShutdown(final ResponseEncoder.Part event)
+    {
+        send(ResponseEncoder.notice(event, (json) -> json.writeFieldName("event")));
     }
 
     @Override
@@ -174,15 +217,16 @@ final class ApiConnection extends WebSocketConnection
         try
         {
             message = read(bytes);
-            final ApiMethod method = ApiMethod.METHODS.get(message.method());
+            final String name = unversioned(message.method());
+            final ApiMethod method = ApiMethod.METHODS.get(name);
             if (null == method)
             {
                 charge(SESSION_WEIGHT);
-                handle(message);
+                handle(message, name);
             }
             else
             {
-                dispatch(message, method);
+                gate.dispatch(session.request(message, method), new Reply(message));
             }
         }
         catch (final ApiException ex)
@@ -204,21 +248,19 @@ final class ApiConnection extends WebSocketConnection
         }
     }
 
-    private void dispatch(final ClientMessage message, final ApiMethod method)
+    private static String unversioned(final String method)
     {
-        gate.dispatch(
-            session.request(message, method),
-            (httpStatus, contentType, body) -> answer(message, httpStatus, ResponseEncoder.raw(body)));
+        return null != method && method.startsWith(VERSION_PREFIX) ? method.substring(VERSION_PREFIX.length()) : method;
     }
 
     /** Handles the session and subscription methods, which have no HTTP route. */
-    private void handle(final ClientMessage message)
+    private void handle(final ClientMessage message, final String method)
     {
-        if (null == message.method())
+        if (null == method)
         {
             throw ApiErrors.mandatory("method");
         }
-        switch (message.method())
+        switch (method)
         {
             case "session.logon" -> changeLogon(message, session.authenticateInWindow(message));
             case "session.logout" -> changeLogon(message, null);
@@ -336,16 +378,40 @@ final class ApiConnection extends WebSocketConnection
 
     private void reply(final ClientMessage message, final ResponseEncoder.Part result)
     {
-        answer(message, OK, result);
+        answer(message, OK, result, List.of());
     }
 
     private void reject(final ClientMessage message, final ApiException error)
     {
-        answer(message, error.httpStatus(), (json) -> ResponseEncoder.error(json, error));
+        answer(message, error.httpStatus(), errorOf(error), List.of());
+    }
+
+    /** There are no headers here, so the error of a rate limit says when to retry. */
+    private ResponseEncoder.Part errorOf(final ApiException error)
+    {
+        return (json) ->
+        {
+            json.writeStartObject();
+            ResponseEncoder.errorFields(json, error);
+            if (error.retryAfterSeconds() > 0)
+            {
+                final long nowUs = epochMicros.getAsLong();
+                final long retryAtMs = error.retryAtMs(TimeUnit.MICROSECONDS.toMillis(nowUs));
+                json.writeObjectFieldStart("data");
+                json.writeNumberField("serverTime", time(nowUs));
+                json.writeNumberField("retryAfter", timeUnit.convert(retryAtMs, TimeUnit.MILLISECONDS));
+                json.writeEndObject();
+            }
+            json.writeEndObject();
+        };
     }
 
     /** Callable from any thread. */
-    private void answer(final ClientMessage message, final int status, final ResponseEncoder.Part content)
+    private void answer(
+        final ClientMessage message,
+        final int status,
+        final ResponseEncoder.Part content,
+        final List<RateUsage> orderCounts)
     {
         final byte[] bytes = ResponseEncoder.of((json) ->
         {
@@ -355,8 +421,11 @@ final class ApiConnection extends WebSocketConnection
             content.write(json);
             if (null == message ? hasRateLimits : message.wantsRateLimits(hasRateLimits))
             {
+                final JsonWriter limits = new JsonWriter().beginArray();
+                orderCounts.forEach((usage) -> usage.write(limits, true));
+                gate.usedWeight(address).write(limits, true);
                 json.writeFieldName("rateLimits");
-                json.writeRawValue(gate.usedLimits(address));
+                json.writeRawValue(limits.endArray().toString());
             }
         });
         final ByteBuf buffer = ResponseBuffers.of(context(), bytes);

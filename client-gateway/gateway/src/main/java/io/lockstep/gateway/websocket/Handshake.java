@@ -104,7 +104,7 @@ final class Handshake
         new Handshaker(decoder).upgrade(context, request);
     }
 
-    static void reject(final ChannelHandlerContext context, final ApiException error)
+    static void reject(final ChannelHandlerContext context, final ApiException error, final long usedWeight)
     {
         final byte[] body = ResponseEncoder.write((json) -> ResponseEncoder.error(json, error));
         final FullHttpResponse response = new DefaultFullHttpResponse(
@@ -113,7 +113,9 @@ final class Handshake
             .set(HttpHeaderNames.CONTENT_TYPE, "application/json;charset=UTF-8")
             .setInt(HttpHeaderNames.CONTENT_LENGTH, body.length)
             .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
-            .set(HttpHeaderNames.SEC_WEBSOCKET_VERSION, VERSION);
+            .set(HttpHeaderNames.SEC_WEBSOCKET_VERSION, VERSION)
+            .set("X-MBX-USED-WEIGHT", usedWeight)
+            .set("X-MBX-USED-WEIGHT-1M", usedWeight);
         if (426 == error.httpStatus())
         {
             response.headers().set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);

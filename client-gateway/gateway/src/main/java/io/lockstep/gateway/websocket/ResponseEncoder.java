@@ -40,6 +40,24 @@ final class ResponseEncoder
         });
     }
 
+    /**
+     * Encodes an event about the connection inside the connection's envelope. The event's fields are also at the top
+     * level, where programs written for earlier releases read them.
+     *
+     * @param envelope writes the envelope's fields, up to the name of the one that holds the event.
+     */
+    static byte[] notice(final Part event, final Part envelope)
+    {
+        return of((json) ->
+        {
+            envelope.write(json);
+            json.writeStartObject();
+            event.write(json);
+            json.writeEndObject();
+            event.write(json);
+        });
+    }
+
     static byte[] write(final Part value)
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
@@ -69,13 +87,22 @@ final class ResponseEncoder
     static void error(final JsonGenerator json, final ApiException error) throws IOException
     {
         json.writeStartObject();
+        errorFields(json, error);
+        json.writeEndObject();
+    }
+
+    static void errorFields(final JsonGenerator json, final ApiException error) throws IOException
+    {
         json.writeNumberField("code", error.code());
         json.writeStringField("msg", error.getMessage());
         if (null != error.detail())
         {
             json.writeStringField("detail", error.detail());
         }
-        json.writeEndObject();
+        if (null != error.reject())
+        {
+            json.writeStringField("reject", error.reject().name());
+        }
     }
 
     /** Writes the request's id; JSON null if the request had none or could not be parsed. */

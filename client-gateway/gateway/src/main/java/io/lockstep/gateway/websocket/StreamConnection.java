@@ -70,7 +70,7 @@ final class StreamConnection extends WebSocketConnection
         final boolean isCombined,
         final IntConsumer meter)
     {
-        super(hub, meter);
+        super(hub, timeUnit, meter);
         this.names = names;
         this.timeUnit = timeUnit;
         this.limits = limits;
@@ -121,13 +121,28 @@ final class StreamConnection extends WebSocketConnection
         listenKeys.remove(name);
         if (unsubscribe(name))
         {
-            send(ResponseEncoder.of((json) ->
+            final ResponseEncoder.Part expiry = event("listenKeyExpired");
+            announce(name, (json) ->
             {
-                json.writeStringField("e", "listenKeyExpired");
-                json.writeNumberField("E", timeUnit.convert(System.currentTimeMillis(), TimeUnit.MILLISECONDS));
+                expiry.write(json);
                 json.writeStringField("listenKey", name);
-            }));
+            });
         }
+    }
+
+    @Override
+    void announceShutdown(final ResponseEncoder.Part event)
+    {
+        announce("!serverShutdown", event);
+    }
+
+    private void announce(final String stream, final ResponseEncoder.Part event)
+    {
+        send(!isCombined ? ResponseEncoder.of(event) : ResponseEncoder.notice(event, (json) ->
+        {
+            json.writeStringField("stream", stream);
+            json.writeFieldName("data");
+        }));
     }
 
     @Override

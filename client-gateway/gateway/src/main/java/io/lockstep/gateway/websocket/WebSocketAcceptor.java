@@ -75,10 +75,10 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
         {
             return Result.NOT_ASKED;
         }
+        final InetAddress address =
+            context.channel().remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
         try
         {
-            final InetAddress address =
-                context.channel().remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
             gate.charge(address, HANDSHAKE_WEIGHT);
             roomCheck.run();
             open(context, request, address);
@@ -86,7 +86,7 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
         }
         catch (final ApiException ex)
         {
-            Handshake.reject(context, ex);
+            Handshake.reject(context, ex, gate.usedWeight(address).count());
             return Result.REJECTED;
         }
     }

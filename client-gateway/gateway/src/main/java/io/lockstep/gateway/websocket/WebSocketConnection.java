@@ -50,6 +50,7 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     private static final Logger LOGGER = LoggerFactory.getLogger(WebSocketConnection.class);
 
     private final StreamHub hub;
+    private final TimeUnit timeUnit;
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
     /** A topic may be subscribed to under several names. Only the first subscription delivers its messages. */
     private final Map<Topic, Set<Subscription>> byTopic = new HashMap<>();
@@ -63,9 +64,10 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     private boolean isClosing;
 
     /** {@code meter} charges request weight to the client's address, and throws above the limit. */
-    WebSocketConnection(final StreamHub hub, final IntConsumer meter)
+    WebSocketConnection(final StreamHub hub, final TimeUnit timeUnit, final IntConsumer meter)
     {
         this.hub = hub;
+        this.timeUnit = timeUnit;
         this.meter = meter;
     }
 
@@ -74,6 +76,9 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
 
     /** Called after a client's ping has been answered. */
     abstract void onPing();
+
+    /** Sends the fields of the shutdown event in this connection's envelope. */
+    abstract void announceShutdown(ResponseEncoder.Part event);
 
     /** Called at each ping interval, to end expired subscriptions. */
     void onPingInterval()
@@ -356,13 +361,20 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     {
         context.executor().execute(() ->
         {
-            send(ResponseEncoder.of((json) ->
-            {
-                json.writeStringField("e", "serverShutdown");
-                json.writeNumberField("E", System.currentTimeMillis());
-            }));
+            announceShutdown(event("serverShutdown"));
             close(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE, "the gateway is stopping");
         });
+    }
+
+    /** The type and the time of an event that happens now. */
+    final ResponseEncoder.Part event(final String type)
+    {
+        final long time = timeUnit.convert(System.currentTimeMillis(), TimeUnit.MILLISECONDS);
+        return (json) ->
+        {
+            json.writeStringField("e", type);
+            json.writeNumberField("E", time);
+        };
     }
 
     /** Waits until the connection is closed or the timeout expires. Must not be called on its event loop. */

@@ -1,8 +1,14 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.api.order.OrderBatchTest;
+import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.model.EventScript;
+import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.websocket.WebSocketLimits;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -11,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 
 import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -77,6 +84,7 @@ class RateLimitsTest
         HttpResponse<String> refused = http.get("/api/v3/depth?symbol=BTCUSDT&limit=5000");
         assertError(429, -1003, refused);
         assertTrue(refused.body().contains("current limit is 500 request weight per 1 MINUTE."), refused.body());
+        assertEquals("507", header(refused, "X-MBX-USED-WEIGHT-1M"));
         final int wait = Integer.parseInt(header(refused, "Retry-After"));
         assertTrue(wait > 0 && wait <= 60, "Retry-After: " + wait);
         for (int i = 0; i < 20; i++)
@@ -84,6 +92,7 @@ class RateLimitsTest
             refused = http.get("/api/v3/ping");
         }
         assertError(418, -1003, refused);
+        assertEquals("527", header(refused, "X-MBX-USED-WEIGHT-1M"));
         assertEquals("120", header(refused, "Retry-After"));
         assertEquals(200, http.get("/livez").statusCode());
         http.clockAheadMs += 120_000;
@@ -125,6 +134,7 @@ class RateLimitsTest
         final HttpResponse<String> refused = signed("POST", "/api/v3/order", ORDER);
         assertError(429, -1015, refused);
         assertTrue(refused.body().contains("current limit is 2 orders per 10 SECOND."), refused.body());
+        assertEquals("2", header(refused, "X-MBX-ORDER-COUNT-10S"));
         assertEquals(2, http.cluster.commands.size());
         final String counts = signed("GET", "/api/v3/rateLimit/order", "recvWindow=5000").body();
         assertTrue(counts.contains("\"intervalNum\":10,\"limit\":2,\"count\":2}"), counts);
@@ -132,5 +142,52 @@ class RateLimitsTest
         assertEquals("1", header(signed("POST", "/api/v3/order", ORDER), "X-MBX-ORDER-COUNT-10S"));
         http.clockAheadMs += 10_000;
         assertTrue(signed("POST", "/api/v3/order", ORDER).body().contains("3 orders per 1 DAY"));
+    }
+
+    private void assertOrderCounts(final int count)
+    {
+        final String counts = signed("GET", "/api/v3/rateLimit/order", "recvWindow=5000").body();
+        assertTrue(counts.contains("\"limit\":2,\"count\":" + count + '}') &&
+            counts.contains("\"limit\":3,\"count\":" + count + '}'), counts);
+    }
+
+    private void fill(final long orderId)
+    {
+        final EventScript script = http.cluster.script;
+        final long id = 1_000 + script.eventSeq();
+        script.limit(id, HttpFixture.BOB, Side.BUY, TimeInForce.GTC, 5_000_000, 10, "b" + id)
+            .trade(id, id, HttpFixture.BOB, orderId, HttpFixture.ALICE, 5_000_000, 10, Side.BUY);
+    }
+
+    @Test
+    void shouldTakeAnOrderOffTheCountsAtItsFirstFill()
+    {
+        for (int id = 1; id <= 4; id++)
+        {
+            http.cluster.script.limit(id, HttpFixture.ALICE, Side.SELL, TimeInForce.GTC, 5_000_000, 100, "a" + id);
+        }
+        signed("POST", "/api/v3/order", ORDER);
+        signed("POST", "/api/v3/order", ORDER);
+        fill(1);
+        fill(1);
+        assertOrderCounts(1);
+        // Fills give no credit below 0.
+        fill(2);
+        fill(3);
+        fill(4);
+        signed("POST", "/api/v3/order", ORDER);
+        assertOrderCounts(1);
+    }
+
+    @Test
+    void shouldChargeAKeyWithBinancesRuleNoWeightForAnOrderThatIsPlaced() throws IOException
+    {
+        final String weight = "X-MBX-USED-WEIGHT-1M";
+        http.cluster.answer = (command) -> OrderRoutesTest.applied(command, OrderStatus.NEW, 0, List.of());
+        assertEquals("1", header(signed("POST", "/api/v3/order", ORDER), weight));
+        http.keys.configure("alice", (options) -> options.with(ClientOrderIdRule.BINANCE));
+        assertEquals("1", header(signed("POST", "/api/v3/order", ORDER), weight));
+        assertEquals("2", header(signed("POST", "/api/v3/order", "symbol=NONE"), weight));
+        assertEquals("3", header(signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT"), weight));
     }
 }

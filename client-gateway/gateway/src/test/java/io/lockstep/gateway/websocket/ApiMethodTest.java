@@ -1,8 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.RecordedClient;
@@ -23,6 +20,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each WebSocket API method gives the same response or rejection as its HTTP route, and sends the same command. */
 class ApiMethodTest
@@ -122,6 +122,9 @@ class ApiMethodTest
                 assertTrue(routes.remove(method.asText()) || !answer.contains("there is no"), answer);
             }
             assertEquals(Set.of(), routes);
+            assertEquals(client.ask("ping", Map.of()), client.ask("v3/ping", Map.of()));
+            assertTrue(client.ask("v3/session.status", Map.of()).contains("connectedSince"));
+            assertTrue(client.ask("v4/ping", Map.of()).contains("there is no v4/ping"));
             assertTrue(client.ask("order.burn", Map.of()).contains("there is no order.burn"));
         }
     }

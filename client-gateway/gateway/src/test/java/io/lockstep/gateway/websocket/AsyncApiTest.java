@@ -188,10 +188,14 @@ class AsyncApiTest
     void shouldDescribeTheGoodbye() throws IOException
     {
         final HttpFixture stopping = new HttpFixture(directory);
-        try (SocketClient client = new SocketClient(stopping.port(), "/ws"))
+        try (SocketClient client = new SocketClient(stopping.port(), "/ws");
+            SocketClient combined = new SocketClient(stopping.port(), "/stream");
+            SocketClient api = new SocketClient(stopping.port(), "/ws-api/v3"))
         {
             stopping.close();
             check("serverShutdown", client.next());
+            check("combinedServerShutdown", combined.next());
+            check("apiServerShutdown", api.next());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.gateway.model.CandleInterval;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.AfterEach;
@@ -11,10 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -185,12 +190,17 @@ class SubscriptionTest
     {
         final HttpFixture stopping = new HttpFixture(directory);
         try (SocketClient streams = new SocketClient(stopping.port(), "/ws");
+            SocketClient combined = new SocketClient(stopping.port(), "/stream?timeUnit=MICROSECOND");
             SocketClient api = new SocketClient(stopping.port(), "/ws-api/v3"))
         {
             stopping.close();
-            for (final SocketClient client : List.of(streams, api))
+            final String event = "\"e\":\"serverShutdown\",\"E\":N";
+            assertEquals('{' + event + '}', streams.next().replaceAll("\\d{13}", "N"));
+            assertEquals("{\"stream\":\"!serverShutdown\",\"data\":{" + event + "}," + event + '}',
+                combined.next().replaceAll("\\d{16}", "N"));
+            assertEquals("{\"event\":{" + event + "}," + event + '}', api.next().replaceAll("\\d{13}", "N"));
+            for (final SocketClient client : List.of(streams, combined, api))
             {
-                assertTrue(client.next().startsWith("{\"e\":\"serverShutdown\",\"E\":"));
                 assertEquals("1001 the gateway is stopping", client.closing.join());
             }
         }
@@ -214,6 +224,47 @@ class SubscriptionTest
             one.ask("{\"method\":\"LIST_SUBSCRIPTIONS\"}");
             two.ask("{\"method\":\"LIST_SUBSCRIPTIONS\"}");
             three.ask("{\"method\":\"LIST_SUBSCRIPTIONS\"}");
+        }
+    }
+
+    @Test
+    void shouldWrapTheEndOfAListenKeyOnACombinedConnection()
+    {
+        final String key = http.send("POST", "/api/v3/userDataStream", "alice", null, null).body().split("\"")[3];
+        try (SocketClient client = new SocketClient(http.port(), "/stream?streams=" + key))
+        {
+            http.send("DELETE", "/api/v3/userDataStream?listenKey=" + key, "alice", null, null);
+            final String end = client.next();
+            assertTrue(end.startsWith("{\"stream\":\"" + key + "\",\"data\":{\"e\":\"listenKeyExpired\","), end);
+        }
+    }
+
+    @Test
+    void shouldTakeAsManyStreamsInTheAddressAsAConnectionMayRead() throws IOException
+    {
+        try (HttpFixture roomy = new HttpFixture(directory))
+        {
+            final List<String> names = new ArrayList<>();
+            for (int id = 2; names.size() < 1_024; id++)
+            {
+                final String symbol = "LONGEST" + (100_000_000 + id);
+                roomy.cluster.script.instrument(id, symbol);
+                for (final CandleInterval interval : CandleInterval.values())
+                {
+                    names.add(symbol.toLowerCase(Locale.ROOT) + "@kline_" + interval.code() + "@+08:00");
+                }
+            }
+            final String streams = URLEncoder.encode(String.join("/", names), StandardCharsets.UTF_8);
+            try (SocketClient client = new SocketClient(roomy.port(), "/stream?streams=" + streams))
+            {
+                assertEquals("{\"result\":[\"" + String.join("\",\"", names) + "\"],\"id\":null}",
+                    client.ask("{\"method\":\"LIST_SUBSCRIPTIONS\"}"));
+            }
+            try (WireClient wire = new WireClient(roomy))
+            {
+                final String refusal = wire.request(WireClient.handshake("/stream?streams=" + streams + streams));
+                assertTrue(refusal.contains("request line: at most 65536 bytes"), refusal);
+            }
         }
     }
 }

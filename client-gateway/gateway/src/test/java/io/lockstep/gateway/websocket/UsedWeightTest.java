@@ -1,5 +1,7 @@
 package io.lockstep.gateway.websocket;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
@@ -66,6 +68,44 @@ class UsedWeightTest
                 "\"intervalNum\":1,\"limit\":13,\"count\":13}]}"), last);
             final String refused = client.ask("depth", market);
             assertTrue(refused.startsWith("{\"id\":1,\"status\":429,\"error\":{\"code\":-1003,"), refused);
+        }
+    }
+
+    @Test
+    void shouldSayWhenToRetry() throws IOException
+    {
+        try (ApiClient client = new ApiClient(http, ""))
+        {
+            final JsonNode limited = new ObjectMapper().readTree(client.ask("exchangeInfo", Map.of()));
+            final long nowMs = limited.at("/error/data/serverTime").asLong();
+            assertEquals(nowMs - nowMs % 60_000 + 60_000, limited.at("/error/data/retryAfter").asLong(), 1_000);
+            String answer;
+            do
+            {
+                answer = client.ask("session.status", Map.of());
+            }
+            while (answer.contains("\"status\":429"));
+            final long untilMs = new ObjectMapper().readTree(answer).at("/error/data/retryAfter").asLong();
+            assertTrue(answer.contains("IP banned until " + untilMs + '.'), answer);
+        }
+    }
+
+    @Test
+    void shouldReportTheOrderRatesOfAnOrder(@TempDir final Path directory) throws IOException
+    {
+        final Map<String, String> order =
+            Map.of("symbol", "\"BTCUSDT\"", "side", "\"SELL\"", "type", "\"MARKET\"", "quantity", "1");
+        try (HttpFixture limited = new HttpFixture(
+            directory, new WebSocketLimits(8, 8, 8, 1_024, 1 << 16), new RateLimits(100, 0, 1, 0));
+            ApiClient client = new ApiClient(limited, ""))
+        {
+            final String orders = "\"rateLimits\":[{\"rateLimitType\":\"ORDERS\",\"interval\":\"DAY\"," +
+                "\"intervalNum\":1,\"limit\":1,\"count\":1},{\"rateLimitType\":\"REQUEST_WEIGHT\"";
+            final String placed = client.askSigned("order.place", order, limited.alice);
+            assertTrue(placed.contains(orders), placed);
+            final String refused = client.askSigned("order.place", order, limited.alice);
+            assertTrue(refused.contains(orders) && refused.contains("\"retryAfter\":"), refused);
+            assertFalse(client.ask("ping", Map.of()).contains("ORDERS"));
         }
     }
 
