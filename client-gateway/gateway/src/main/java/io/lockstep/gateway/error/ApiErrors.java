@@ -139,7 +139,7 @@ public final class ApiErrors
     {
         return badRequest(
             -1022, "Signature for this request is not valid.",
-            "signature: hex HMAC-SHA256, or base64 Ed25519 for a key of that kind, " +
+            "signature: hex HMAC-SHA256, or base64 Ed25519 or RSA for a key of that kind, " +
             "of the raw query without it, then the raw body");
     }
 

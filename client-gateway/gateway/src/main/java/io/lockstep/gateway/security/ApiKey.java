@@ -88,7 +88,7 @@ public final class ApiKey
         }
     }
 
-    /** Returns the 32-byte HMAC of a payload. Throws for an Ed25519 key. */
+    /** Returns the 32-byte HMAC of a payload. Throws for a public key. */
     public byte[] sign(final SignedPayload payload)
     {
         if (credential instanceof HmacSecret secret)
@@ -146,9 +146,8 @@ public final class ApiKey
         return addresses().permits(client);
     }
 
-    /** True for an Ed25519 key, false for a shared HMAC secret. */
-    public boolean hasPublicKey()
+    public KeyType type()
     {
-        return credential instanceof Ed25519Key;
+        return credential.type();
     }
 }

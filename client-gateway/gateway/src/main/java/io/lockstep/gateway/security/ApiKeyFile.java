@@ -44,12 +44,17 @@ public final class ApiKeyFile
     private static final Logger LOGGER = LoggerFactory.getLogger(ApiKeyFile.class);
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final Pattern NAME = Pattern.compile(
-        "(?i:key)\\.(.+)\\.((?i)secret|ed25519|account|permissions|addresses|clientOrderIdRule|requireRouteSignature)");
+        "(?i:key)\\.(.+)\\." +
+        "((?i)secret|ed25519|rsa|account|permissions|addresses|clientOrderIdRule|requireRouteSignature)");
     private static final Rule<Long> ACCOUNT = Rule.number(0, Long.MAX_VALUE, "");
     private static final Rule<Set<Permission>> PERMISSIONS =
         Rule.of("one or more of READ, TRADE, CASHIER, ADMIN", ApiKeyFile::permissionsOf);
-    private static final Rule<Ed25519Key> PUBLIC_KEY =
-        Rule.of("an Ed25519 public key in PEM, without its first and last line", Ed25519Key::of);
+    private static final Rule<Credential> ED25519_KEY = Rule.of(
+        "an Ed25519 public key in PEM, without its first and last line",
+        (pem) -> PublicKeyCredential.of(KeyType.ED25519, pem));
+    private static final Rule<Credential> RSA_KEY = Rule.of(
+        "an RSA public key of 2048 to 4096 bits in PEM, without its first and last line",
+        (pem) -> PublicKeyCredential.of(KeyType.RSA, pem));
     private static final Rule<AddressAllowList> ADDRESSES =
         Rule.of(AddressAllowList.RULE, (text) -> AddressAllowList.of(List.of(text.split(",", -1))));
     private static final Rule<ClientOrderIdRule> ID_RULE =
@@ -94,8 +99,8 @@ public final class ApiKeyFile
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.error("must be key.<apiKey>.secret, .ed25519, .account, .permissions, .addresses, " +
-                    ".clientOrderIdRule or .requireRouteSignature");
+                throw entry.error("must be key.<apiKey>.secret, .ed25519, .rsa, .account, .permissions, " +
+                    ".addresses, .clientOrderIdRule or .requireRouteSignature");
             }
             partsByKey.computeIfAbsent(name.group(1), (key) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -143,7 +148,7 @@ public final class ApiKeyFile
     }
 
     /**
-     * Durably creates a key for an Ed25519 public key in PEM format.
+     * Durably creates a key for an Ed25519 or RSA public key in PEM format.
      *
      * @param accountId may be {@link ApiKey#NO_ACCOUNT}.
      * @return the new key's name; null if the public key is invalid.
@@ -153,7 +158,7 @@ public final class ApiKeyFile
         final String publicKey, final long accountId, final Set<Permission> permissions, final KeyOptions options)
         throws IOException
     {
-        final Ed25519Key credential = Ed25519Key.of(publicKey);
+        final Credential credential = PublicKeyCredential.of(publicKey);
         return null == credential ? null : add(credential, accountId, permissions, options);
     }
 
@@ -182,14 +187,14 @@ public final class ApiKeyFile
     }
 
     /**
-     * Replaces a key's credential with an Ed25519 public key in PEM format, and invalidates the old one at once.
+     * Replaces a key's credential with a public key in PEM format, and invalidates the old one at once.
      *
      * @return false for an unknown key or an invalid public key.
      * @throws IOException if the file could not be written; the key is then unchanged.
      */
     public boolean rotate(final String key, final String publicKey) throws IOException
     {
-        final Ed25519Key credential = Ed25519Key.of(publicKey);
+        final Credential credential = PublicKeyCredential.of(publicKey);
         return null != credential && change(key, (old) -> old.with(credential));
     }
 
@@ -318,7 +323,7 @@ public final class ApiKeyFile
         final StringJoiner permissions = new StringJoiner(",");
         key.permissions().forEach((permission) -> permissions.add(permission.name()));
         final String prefix = "\nkey." + PropertiesParser.escape(key.key()).replaceAll("[=: ]", "\\\\$0");
-        return prefix + '.' + key.credential().propertyName() + '=' + PropertiesParser.escape(key.credential().text()) +
+        return prefix + '.' + key.type().propertyName() + '=' + PropertiesParser.escape(key.credential().text()) +
             prefix + ".account=" + key.accountId() +
             prefix + ".permissions=" + permissions +
             (key.addresses().texts().isEmpty() ? "" : prefix + ".addresses=" + key.addresses()) +
@@ -355,7 +360,7 @@ public final class ApiKeyFile
     private static ApiKey keyOf(final Path file, final String key, final Map<String, PropertiesParser.Entry> parts)
     {
         return new ApiKey(
-            key, credentialOf(file, key, parts.get(HmacSecret.NAME), parts.get(Ed25519Key.NAME)),
+            key, credentialOf(file, key, parts),
             valueOf(parts.get("account"), ACCOUNT, ApiKey.NO_ACCOUNT),
             valueOf(parts.get("permissions"), PERMISSIONS, Set.of()),
             new KeyOptions(
@@ -365,16 +370,20 @@ public final class ApiKeyFile
     }
 
     private static Credential credentialOf(
-        final Path file, final String key, final PropertiesParser.Entry secret, final PropertiesParser.Entry publicKey)
+        final Path file, final String key, final Map<String, PropertiesParser.Entry> parts)
     {
-        if (null != publicKey)
+        final List<KeyType> types =
+            Arrays.stream(KeyType.values()).filter((type) -> parts.containsKey(type.propertyName())).toList();
+        if (types.size() > 1)
         {
-            if (null != secret)
-            {
-                throw publicKey.error("conflicts with the key's secret; a key has only one of the two");
-            }
-            return PUBLIC_KEY.read(publicKey);
+            throw parts.get(types.get(1).propertyName()).error(
+                "conflicts with the key's " + types.get(0).propertyName() + "; a key has only one of the two");
         }
+        if (!types.isEmpty() && KeyType.HMAC != types.get(0))
+        {
+            return (KeyType.RSA == types.get(0) ? RSA_KEY : ED25519_KEY).read(parts.get(types.get(0).propertyName()));
+        }
+        final PropertiesParser.Entry secret = parts.get(KeyType.HMAC.propertyName());
         if (null == secret)
         {
             throw new SettingsException("key." + key + ".secret: missing; it is required (" + file + ")");

@@ -6,8 +6,7 @@ interface Credential
     /** Whether a signature, as the client sent it, is valid for the payload. */
     boolean verifies(SignedPayload payload, String signature);
 
-    /** The last segment of the credential's property name in the key file. */
-    String propertyName();
+    KeyType type();
 
     /** The credential's value in the key file. */
     String text();

@@ -1,18 +1,16 @@
 package io.lockstep.gateway.security;
 
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Locale;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /** An HMAC-SHA256 secret that client and gateway share. */
 record HmacSecret(String text, SecretKeySpec macKey) implements Credential
 {
-    static final String NAME = "secret";
-
     private static final String ALGORITHM = "HmacSHA256";
 
     static HmacSecret of(final String text)
@@ -52,9 +50,9 @@ record HmacSecret(String text, SecretKeySpec macKey) implements Credential
     }
 
     @Override
-    public String propertyName()
+    public KeyType type()
     {
-        return NAME;
+        return KeyType.HMAC;
     }
 
     @Override

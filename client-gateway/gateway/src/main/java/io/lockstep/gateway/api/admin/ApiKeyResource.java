@@ -300,7 +300,8 @@ public final class ApiKeyResource
 
     private static ApiException badPublicKey()
     {
-        return ApiErrors.invalid("publicKey", "must be an Ed25519 public key in PEM");
+        return ApiErrors.invalid(
+            "publicKey", "must be an Ed25519 public key, or an RSA public key of 2048 to 4096 bits, in PEM");
     }
 
     private Changed created(final ApiKeyFile.NewKey created)
@@ -323,7 +324,7 @@ public final class ApiKeyResource
         json.endArray().beginArray("addresses");
         key.addresses().texts().forEach(json::value);
         return json.endArray()
-            .field("signature", key.hasPublicKey() ? "ED25519" : "HMAC")
+            .field("signature", key.type().name())
             .field(ID_RULE, key.clientOrderIdRule().name())
             .field(ROUTE_SIGNATURE, key.requiresRouteSignature());
     }
