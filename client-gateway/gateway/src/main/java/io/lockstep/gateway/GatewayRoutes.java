@@ -23,6 +23,7 @@ import io.lockstep.gateway.api.market.DerivativesResource;
 import io.lockstep.gateway.api.market.MarketResource;
 import io.lockstep.gateway.api.market.TickerResource;
 import io.lockstep.gateway.api.market.TradesResource;
+import io.lockstep.gateway.api.market.TradingRulesResource;
 import io.lockstep.gateway.api.market.TransparencyResource;
 import io.lockstep.gateway.api.order.AmendmentResource;
 import io.lockstep.gateway.api.order.ClientOrderIdGenerator;
@@ -74,6 +75,7 @@ public final class GatewayRoutes
         new ApiSpecResource().addTo(router);
         new WebPageResource(port).addTo(router);
         new MarketResource(port, meter, epochMicros).addTo(router);
+        new TradingRulesResource(port, epochMicros).addTo(router);
         new DerivativesResource(epochMicros).addTo(router);
         new TradesResource(port, history).addTo(router);
         new TransparencyResource(port, history, venue, epochMicros).addTo(router);

@@ -20,6 +20,7 @@ public final class RequestWeights
         WEIGHTS.put(api + "depth", RequestWeights::ofDepth);
         WEIGHTS.put(api + "ticker/24hr", (params) -> !isNamed(params) || symbols(params) > 100 ? 80 :
             symbols(params) > 20 ? 40 : 2);
+        WEIGHTS.put(api + "executionRules", (params) -> isNamed(params) ? Math.min(2 * symbols(params), 40) : 40);
         WEIGHTS.put(api + "ticker/price", (params) -> params.has("symbol") ? 2 : 4);
         WEIGHTS.put(api + "ticker/bookTicker", (params) -> params.has("symbol") ? 2 : 4);
         WEIGHTS.put(api + "ticker/tradingDay", (params) -> ofWindows(symbols(params)));
@@ -32,14 +33,14 @@ public final class RequestWeights
             orders(1 + count(params, "orderIdList", ',') + count(params, "origClientOrderIdList", ',')));
         WEIGHTS.put("POST /api/v3/order/test", (params) ->
             Boolean.parseBoolean(params.peek("computeCommissionRates")) ? 20 : 1);
-        put(2, api, "klines", "uiKlines", "avgPrice");
+        put(2, api, "klines", "uiKlines", "avgPrice", "referencePrice", "referencePrice/calculation");
         put(4, api, "aggTrades", "order", "order/amendments", "orderList");
         put(6, api, "openOrderList");
         put(4, "PUT /api/v3/", "order/amend/keepPriority");
         put(20, api, "exchangeInfo", "allOrders", "allOrderList", "account", "account/commission");
         put(20, api, "myAllocations");
         put(25, api, "trades", "historicalTrades");
-        put(40, api, "rateLimit/order");
+        put(40, api, "rateLimit/order", "myFilters");
         put(5, "GET /0/public/", "PreTrade");
         put(25, "GET /0/public/", "PostTrade");
         put(20, "GET /", "openapi.json", "asyncapi.json");

@@ -60,6 +60,12 @@ public final class ApiErrors
         return badRequest(-1106, "Parameter '" + name + "' sent when not required.", name + ": " + rule);
     }
 
+    /** Optional parameters exclude each other. */
+    public static ApiException badCombination(final String detail)
+    {
+        return badRequest(-1128, "Combination of optional parameters invalid.", detail);
+    }
+
     /** The request has parameters that no handler has read. */
     public static ApiException unread(final int readCount, final int sentCount, final String names)
     {

@@ -27,6 +27,7 @@ public final class BookView
         void onLevel(long price, BigInteger quantity);
     }
 
+    private static final int SINCE_OPENING_PRICE = 7;
     private static final int MAX_AGGREGATES = 5_000;
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     /** Enough slices to cover a day at a resolution of 33 s. */
@@ -45,6 +46,8 @@ public final class BookView
     private final int maxTrades;
     private final AtomicLong lastUpdateId = new AtomicLong();
     private long restoredEventSeq;
+    /** The instrument's reference price at its creation; 0 for none. */
+    private long openingPrice;
     private long lastEvictedTradeId = -1;
     private long lastEvictedTradeNs = -1;
 
@@ -149,6 +152,24 @@ public final class BookView
         return candles;
     }
 
+    /** The price of the last trade, even if that trade is no longer kept; 0 before the first. */
+    public long lastPrice()
+    {
+        return trades.isEmpty() ? candles.lastPrice() : trades.getLast().price();
+    }
+
+    /** The centre of the price band: the last price, or before the first trade the configured one. 0 for none. */
+    public long referencePrice()
+    {
+        return 0 == lastPrice() ? openingPrice : lastPrice();
+    }
+
+    /** {@code price} is negative if the instrument has none. */
+    void openingPrice(final long price)
+    {
+        openingPrice = Math.max(0, price);
+    }
+
     long heapBytes()
     {
         return HeapEstimator.MARKET_BYTES + (bids.size() + asks.size()) * HeapEstimator.LEVEL_BYTES +
@@ -205,6 +226,10 @@ public final class BookView
         day.image(image);
         fiveMinutes.image(image);
         candles.image(image);
+        if (image.isSince(SINCE_OPENING_PRICE))
+        {
+            openingPrice = image.value(openingPrice);
+        }
     }
 
     /** Marks the trades up to and including {@code last} as unavailable. */
@@ -228,6 +253,7 @@ public final class BookView
         day = other.day;
         fiveMinutes = other.fiveMinutes;
         candles = other.candles;
+        openingPrice = other.openingPrice;
         lastUpdateId.setRelease(other.lastUpdateId());
         restoredEventSeq = other.restoredEventSeq;
         lastEvictedTradeId = other.lastEvictedTradeId;

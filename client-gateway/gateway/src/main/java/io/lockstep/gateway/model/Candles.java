@@ -70,6 +70,13 @@ public final class Candles
         return past;
     }
 
+    /** The price of the last trade; 0 if there is none. */
+    long lastPrice()
+    {
+        final CandleSeries seconds = lengths.get(0);
+        return seconds.priceBefore(seconds.size());
+    }
+
     void add(final TradeView trade)
     {
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(trade.timeNs());

@@ -114,7 +114,7 @@ final class EventApplier implements EventListener
     public void onInstrumentCreated(final InstrumentCreatedDecoder event)
     {
         state.referenceData = state.referenceData.with(event);
-        state.bookOf(event.instrumentId());
+        state.bookOf(event.instrumentId()).openingPrice(event.referencePrice());
         state.enablePast();
     }
 

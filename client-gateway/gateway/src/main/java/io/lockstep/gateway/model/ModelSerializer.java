@@ -18,7 +18,7 @@ public final class ModelSerializer
     /**
      * The format version; increment it with every layout change. Older versions are readable, newer ones are rejected.
      */
-    static final int FORMAT = 6;
+    static final int FORMAT = 7;
 
     private final boolean isReading;
     private final ExpandableArrayBuffer written;

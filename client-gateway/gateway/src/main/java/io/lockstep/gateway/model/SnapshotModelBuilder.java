@@ -176,6 +176,7 @@ public final class SnapshotModelBuilder
         final long lastTicks = record.lastTradePriceTicks();
         state.referenceData = known.with(restored);
         final BookView book = state.bookOf(restored.instrumentId());
+        book.openingPrice(record.referencePrice());
         if (InstrumentRecordDecoder.lastTradePriceTicksNullValue() != lastTicks)
         {
             book.markMissing(

@@ -21,6 +21,7 @@ final class MarketStreams
     private final List<Topic> trades;
     private final List<Topic> aggregateTrades;
     private final List<Topic> bestPrices;
+    private final List<Topic> referencePrices;
     private final List<List<Topic>> fastDepths;
     private final List<List<Topic>> slowDepths;
     private final SnapshotStreams snapshots;
@@ -31,6 +32,7 @@ final class MarketStreams
     /** The aggregate trade that the current command may still extend, or null. */
     private AggregateTrade openAggregate;
     private BestPrices lastBestPrices;
+    private long lastReferencePrice;
 
     MarketStreams(
         final Instrument instrument,
@@ -46,6 +48,7 @@ final class MarketStreams
         this.trades = topics(hub, StreamKindParser.TRADE);
         this.aggregateTrades = topics(hub, StreamKindParser.AGGREGATE_TRADE);
         this.bestPrices = topics(hub, StreamKindParser.BEST_PRICES);
+        this.referencePrices = topics(hub, StreamKindParser.REFERENCE_PRICE);
         this.fastDepths = List.of(topics(hub, StreamKindParser.DEPTH + StreamKindParser.FAST));
         this.slowDepths =
             List.of(topics(hub, StreamKindParser.DEPTH), topics(hub, StreamKindParser.DEPTH + StreamKindParser.SLOW));
@@ -150,6 +153,18 @@ final class MarketStreams
     void onSecond(final long completeMs, final long nowNs)
     {
         snapshots.onSecond(completeMs, nowNs);
+        final long price = book.referencePrice();
+        if (Topic.takeNewReader(referencePrices) || price != lastReferencePrice)
+        {
+            lastReferencePrice = price;
+            outbox.add(referencePrices, (json, times) ->
+            {
+                json.writeStringField("e", StreamKindParser.REFERENCE_PRICE);
+                json.writeStringField("s", instrument.compactSymbol());
+                json.writeStringField("r", 0 == price ? null : Decimals.toText(price, instrument.priceScale()));
+                json.writeNumberField("t", times.of(nowNs));
+            });
+        }
     }
 
     private List<Topic> topics(final StreamHub hub, final String kind)

@@ -14,6 +14,7 @@ final class StreamKindParser
     static final String TRADE = "trade";
     static final String AGGREGATE_TRADE = "aggTrade";
     static final String BEST_PRICES = "bookTicker";
+    static final String REFERENCE_PRICE = "referencePrice";
     static final String DEPTH = "depth";
     static final String SLOW = "@1000ms";
     static final String FAST = "@100ms";
@@ -23,7 +24,7 @@ final class StreamKindParser
     private static final String UTC_PLUS_8 = "@+08:00";
     private static final long UTC_PLUS_8_MS = TimeUnit.HOURS.toMillis(8);
     private static final List<String> BOOKS_AND_TRADES =
-        List.of(TRADE, AGGREGATE_TRADE, BEST_PRICES, DEPTH, "depth5", "depth10", "depth20");
+        List.of(TRADE, AGGREGATE_TRADE, BEST_PRICES, REFERENCE_PRICE, DEPTH, "depth5", "depth10", "depth20");
     private static final List<String> TICKERS = Arrays.stream(TickerKind.values()).map(TickerKind::code).toList();
 
     private StreamKindParser()

@@ -64,9 +64,11 @@ public final class StreamNameResolver
             }
             return hub.accountTopic(accountId, timeUnit);
         }
-        if (StreamKindParser.isOfAllMarkets(name))
+        // Some libraries append the update speed to the name of an all-markets stream.
+        final String plain = name.endsWith(StreamKindParser.SLOW) ? StreamKindParser.withoutSpeed(name) : name;
+        if (StreamKindParser.isOfAllMarkets(plain))
         {
-            return hub.topic(name, timeUnit);
+            return hub.topic(plain, timeUnit);
         }
         final int at = name.indexOf('@');
         if (at <= 0 || name.length() > MAX_LENGTH)

@@ -13,6 +13,11 @@ record ApiMethod(String httpMethod, String path)
         get("ping", "ping");
         get("time", "time");
         get("exchangeInfo", "exchangeInfo");
+        get("executionRules", "executionRules");
+        get("referencePrice", "referencePrice");
+        get("referencePrice.calculation", "referencePrice/calculation");
+        get("myFilters", "myFilters");
+        get("myAllocations", "myAllocations");
         get("depth", "depth");
         get("trades.recent", "trades");
         get("trades.historical", "historicalTrades");

@@ -127,7 +127,7 @@ class AsyncApiTest
                 streams++;
             }
         }
-        assertEquals(14, streams);
+        assertEquals(15, streams);
     }
 
     @Test

@@ -267,4 +267,27 @@ class SubscriptionTest
             }
         }
     }
+
+    @Test
+    void shouldSendTheReferencePriceAtFirstAndWhenItChanges()
+    {
+        try (SocketClient client = new SocketClient(http.port(), "/ws/btcusdt@referencePrice"))
+        {
+            for (final String price : List.of("null", "\"50000.00\""))
+            {
+                for (int tick = 0; tick < 20; tick++)
+                {
+                    http.passTime(100);
+                }
+                final String event = client.next();
+                assertTrue(event.startsWith("{\"e\":\"referencePrice\",\"s\":\"BTCUSDT\",\"r\":" + price), event);
+                final long id = http.cluster.script.eventSeq();
+                http.cluster.script.limit(id, HttpFixture.ALICE, Side.SELL, TimeInForce.GTC, 5_000_000, 10, "a" + id)
+                    .limit(id + 1, HttpFixture.BOB, Side.BUY, TimeInForce.GTC, 5_000_000, 10, "b" + id)
+                    .trade(id, id + 1, HttpFixture.BOB, id, HttpFixture.ALICE, 5_000_000, 10, Side.BUY);
+            }
+            assertEquals("{\"result\":null,\"id\":1}",
+                client.ask("{\"method\":\"SUBSCRIBE\",\"params\":[\"!miniTicker@arr@1000ms\"],\"id\":1}"));
+        }
+    }
 }

@@ -71,9 +71,7 @@ public final class MarketResource
         final boolean areNamed = null != selection.named();
         if (areNamed && (null != selection.status() || params.has("permissions")))
         {
-            throw ApiErrors.badRequest(
-                -1128, "Combination of optional parameters invalid.",
-                "permissions, symbolStatus: not with symbol or symbols");
+            throw ApiErrors.badCombination("permissions, symbolStatus: not with symbol or symbols");
         }
         final boolean isPermitted = areSpotPermissions(params);
         final boolean hasPermissionSets =

@@ -113,8 +113,7 @@ public final class TickerResource
 
     private static void lastPrice(final JsonWriter json, final Instrument instrument, final BookView book)
     {
-        final TradeView last = lastTrade(book);
-        json.field("price", null == last ? 0 : last.price(), instrument.priceScale());
+        json.field("price", book.lastPrice(), instrument.priceScale());
     }
 
     private static void bestPrices(final JsonWriter json, final Instrument instrument, final BookView book)

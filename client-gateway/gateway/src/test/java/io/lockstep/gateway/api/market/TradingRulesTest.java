@@ -1,7 +1,11 @@
 package io.lockstep.gateway.api.market;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -10,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,5 +64,45 @@ class TradingRulesTest
             "{\"filterType\":\"PERCENT_PRICE\",\"multiplierUp\":\"1.1000\",\"multiplierDown\":\"0.9000\"," +
             "\"avgPriceMins\":0}", get("exchangeInfo?symbol=BANDED"));
         assertFalse(get("exchangeInfo?symbol=BTCUSDT").contains("PERCENT_PRICE"));
+    }
+
+    @Test
+    void shouldGiveThePriceBandAsAnExecutionRule()
+    {
+        assertEquals(
+            "{\"symbolRules\":[{\"symbol\":\"BTCUSDT\",\"rules\":[]},{\"symbol\":\"BANDED\",\"rules\":[{" +
+            "\"ruleType\":\"PRICE_RANGE\",\"bidLimitMultUp\":\"1.1000\",\"bidLimitMultDown\":\"0.9000\"," +
+            "\"askLimitMultUp\":\"1.1000\",\"askLimitMultDown\":\"0.9000\"}]}]}", get("executionRules"));
+        assertEquals("{\"symbolRules\":[]}", get("executionRules?symbolStatus=HALT"));
+        assertHas("-1128", get("executionRules?symbol=BANDED&symbolStatus=TRADING"));
+    }
+
+    @Test
+    void shouldFollowTheCentreOfThePriceBand()
+    {
+        assertHas("-2043", get("referencePrice?symbol=BTCUSDT"));
+        assertHas("-2043", get("referencePrice/calculation?symbol=BTCUSDT"));
+
+        http.cluster.script.instrument(3, "NEW", 2, 6, 1_234);
+        assertHas("\"referencePrice\":\"12.34\"", get("referencePrice?symbol=NEW"));
+        assertHas("\"EXTERNAL\",\"externalCalculationId\":0}", get("referencePrice/calculation?symbol=NEW"));
+        assertHas("-1220", get("referencePrice/calculation?symbol=NEW&symbolStatus=HALT"));
+
+        http.cluster.script.in(3).limit(1, HttpFixture.ALICE, Side.SELL, TimeInForce.GTC, 1_300, 10, "a")
+            .limit(2, HttpFixture.BOB, Side.BUY, TimeInForce.GTC, 1_300, 10, "b")
+            .trade(1, 2, HttpFixture.BOB, 1, HttpFixture.ALICE, 1_300, 10, Side.BUY);
+        assertHas("\"referencePrice\":\"13.00\"", get("referencePrice?symbol=NEW"));
+        assertHas("\"ARITHMETIC_MEAN\"", get("referencePrice/calculation?symbol=NEW"));
+    }
+
+    @Test
+    void shouldGiveAnAccountTheFiltersOfExchangeInfo() throws IOException
+    {
+        final ObjectMapper mapper = new ObjectMapper();
+        final JsonNode info = mapper.readTree(get("exchangeInfo?symbol=BANDED"));
+        final JsonNode own =
+            mapper.readTree(http.signed("GET", "/api/v3/myFilters", "symbol=BANDED", http.reader).body());
+        assertEquals(info.at("/symbols/0/filters"), own.get("symbolFilters"));
+        assertEquals(info.get("exchangeFilters"), own.get("exchangeFilters"));
     }
 }
