@@ -472,6 +472,34 @@ class CqlHistoryStoreTest
     }
 
     @Test
+    void shouldFindTheSameTransfersAsAModelThatKeepsAll()
+    {
+        final long seed = Long.getLong("lockstep.seed", 1);
+        final Random random = new Random(seed);
+        int found = 0;
+        try (CqlHistoryStore history = open())
+        {
+            assertTrue(history.isThere());
+            for (int i = 0; i < QUERIES / 5; i++)
+            {
+                final long accountId = 1001 + random.nextInt(8);
+                final int assetId = random.nextInt(3);
+                final HistoryQuery any = random(random, false);
+                final HistoryQuery query = new HistoryQuery(
+                    HistoryQuery.EVERYWHERE, HistoryQuery.ANY_ORDER, 0, any.startNs(), any.endNs(), true, false,
+                    any.limit());
+                final Predicate<MoneyMovement> filter = (movement) -> 0 == assetId || assetId == movement.assetId();
+                final List<MoneyMovement> expected =
+                    MODEL.account(accountId).money().internalMovements(query, filter).entries();
+                assertEquals(expected, history.internalMovements(accountId, assetId, query, filter, everything()),
+                    () -> "seed " + seed + ", account " + accountId + ", " + query);
+                found += expected.size();
+            }
+        }
+        assertTrue(found > 10, "seed " + seed + " finds only " + found);
+    }
+
+    @Test
     void shouldFindOrdersByTheIdsThatTheirAccountsGaveThem()
     {
         final long accountId = 1001;

@@ -24,14 +24,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Pages through orders, order lists, trades and transfers. Entries that the read model has evicted come from the CQL
@@ -229,26 +228,47 @@ public final class HistoryPager
     public void movements(
         final HttpCall call,
         final ReadModel model,
-        final boolean isDeposit,
+        final MovementSelection wanted,
         final HistoryQuery query,
-        final Predicate<MoneyMovement> filter,
         final Consumer<List<MoneyMovement>> reader)
     {
         final AccountView account = call.accountIn(model);
-        final HistoryPage<MoneyMovement> page = account.money().movements(isDeposit, query, filter);
-        if (page.isWhole())
+        final HistoryPage<MoneyMovement> external = account.money().movements(wanted.isDeposit(), query, wanted);
+        final HistoryPage<MoneyMovement> internal = wanted.hasInternal() ?
+            account.money().internalMovements(query, wanted) : new HistoryPage<>(List.of(), true, 0, 0, 0);
+        final List<MoneyMovement> found = new ArrayList<>(external.entries());
+        found.addAll(internal.entries());
+        final Runnable reply = () ->
         {
-            call.render(page.entries().size(), () -> reader.accept(page.entries()));
+            final Map<Long, MoneyMovement> bySeq = new TreeMap<>(Comparator.reverseOrder());
+            found.forEach((movement) -> bySeq.putIfAbsent(movement.eventSeq(), movement));
+            reader.accept(bySeq.values().stream().limit(query.limit()).toList());
+        };
+        if (external.isWhole() && internal.isWhole())
+        {
+            call.render(found.size(), reply);
             return;
         }
         final long accountId = account.accountId();
-        final Dropped dropped = droppedFrom(page, model);
+        final Dropped droppedExternal = droppedFrom(external, model);
+        final Dropped droppedInternal = droppedFrom(internal, model);
         ask(
             call,
-            (store) -> evictedError(call, page, isDeposit ? "deposits" : "withdrawals", store, "startTime"),
-            () -> reader.accept(Stream.concat(
-                page.entries().stream(), older.movements(accountId, isDeposit, query, filter, dropped).stream())
-                .limit(query.limit()).toList()));
+            (store) -> external.isWhole() ?
+                evictedError(call, internal, "transfers and adjustments", store, "startTime") :
+                evictedError(call, external, wanted.isDeposit() ? "deposits" : "withdrawals", store, "startTime"),
+            () ->
+            {
+                if (!external.isWhole())
+                {
+                    found.addAll(older.movements(accountId, wanted.isDeposit(), query, wanted, droppedExternal));
+                }
+                if (!internal.isWhole())
+                {
+                    found.addAll(older.internalMovements(accountId, wanted.assetId(), query, wanted, droppedInternal));
+                }
+                reply.run();
+            });
     }
 
     /**

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** One account's recent deposits, withdrawals and end-of-day balances. Confined to the read model's thread. */
+/** One account's recent money movements and end-of-day balances. Confined to the read model's thread. */
 public final class FundingHistory
 {
-    /** Deposits retained per account; the same limit applies to withdrawals. */
+    /** Deposits retained per account; the same limit applies to withdrawals and to internal movements. */
     static final int MAX_MOVEMENTS = 1_000;
     /** Deposits and withdrawals retained across all accounts. */
     static final int MAX_ALL_MOVEMENTS = 100_000;
@@ -25,9 +25,12 @@ public final class FundingHistory
     static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
     private HistoryGap missing;
+    /** Differs from {@link #missing} in a model from a file whose format had no internal movements. */
+    private HistoryGap missingInternal;
     /** Each history is null until its first entry. */
     private BoundedHistory<MoneyMovement> deposits;
     private BoundedHistory<MoneyMovement> withdrawals;
+    private BoundedHistory<MoneyMovement> internal;
     private BoundedHistory<EndOfDayBalances> days;
 
     /** The history pools that all accounts share. */
@@ -51,12 +54,21 @@ public final class FundingHistory
         return null != movements ? movements : BoundedHistory.lacking(missing, HistoryGap::eventSeq, false);
     }
 
+    private BoundedHistory<MoneyMovement> internal()
+    {
+        return null != internal ? internal : noInternal();
+    }
+
+    private BoundedHistory<MoneyMovement> noInternal()
+    {
+        return BoundedHistory.lacking(missingInternal, HistoryGap::eventSeq, false);
+    }
+
     private BoundedHistory<EndOfDayBalances> days()
     {
         return null != days ? days : new BoundedHistory<>();
     }
 
-    /** Records a deposit or withdrawal. Transfers between accounts and corrections are ignored. */
     void changed(final Pools pools, final BalanceChangedDecoder event, final long eventSeq, final long timeNs)
     {
         final BalanceReason reason = event.reason();
@@ -75,7 +87,9 @@ public final class FundingHistory
             case WITHDRAWAL_SETTLE, WITHDRAWAL_RELEASE -> complete(event.transferId(), reason, timeNs);
             default ->
             {
-                // Neither a deposit nor a withdrawal.
+                internal = internal();
+                pools.movements.add(internal, MoneyMovement.internal(
+                    eventSeq, event.transferId(), event.assetId(), event.availableDelta(), timeNs));
             }
         }
     }
@@ -111,6 +125,24 @@ public final class FundingHistory
     void markMissing(final HistoryGap history)
     {
         missing = history;
+        missingInternal = history;
+    }
+
+    void markInternalMissing(final HistoryGap history)
+    {
+        missingInternal = history;
+    }
+
+    void imageOfInternal(final ModelSerializer image, final Pools pools)
+    {
+        final BoundedHistory<MoneyMovement> saved = pools.movements.image(
+            image, image.isReading() ? new BoundedHistory<>() : internal(), MoneyMovement.NONE,
+            (known) -> known.image(image));
+        missingInternal = HistoryGap.image(image, missingInternal);
+        if (image.isReading())
+        {
+            internal = saved.nullIfEquivalent(noInternal());
+        }
     }
 
     void image(final ModelSerializer image, final Pools pools)
@@ -138,7 +170,18 @@ public final class FundingHistory
     public HistoryPage<MoneyMovement> movements(
         final boolean isDeposit, final HistoryQuery query, final Predicate<MoneyMovement> filter)
     {
-        final BoundedHistory<MoneyMovement> movements = orEmpty(isDeposit ? deposits : withdrawals);
+        return page(orEmpty(isDeposit ? deposits : withdrawals), query, filter);
+    }
+
+    /** As {@link #movements}, for the internal movements in both directions. */
+    public HistoryPage<MoneyMovement> internalMovements(final HistoryQuery query, final Predicate<MoneyMovement> filter)
+    {
+        return page(internal(), query, filter);
+    }
+
+    private static HistoryPage<MoneyMovement> page(
+        final BoundedHistory<MoneyMovement> movements, final HistoryQuery query, final Predicate<MoneyMovement> filter)
+    {
         final List<MoneyMovement> found = new ArrayList<>(movements.entries());
         Collections.reverse(found);
         final List<MoneyMovement> page =

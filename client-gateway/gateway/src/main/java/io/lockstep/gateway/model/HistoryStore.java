@@ -40,6 +40,14 @@ public interface HistoryStore
     List<MoneyMovement> movements(
         long accountId, boolean isDeposit, HistoryQuery query, Predicate<MoneyMovement> filter, Dropped dropped);
 
+    /**
+     * As {@link #movements}, for transfers between accounts and adjustments.
+     *
+     * @param assetId the only asset that passes the filter; 0 if any may.
+     */
+    List<MoneyMovement> internalMovements(
+        long accountId, int assetId, HistoryQuery query, Predicate<MoneyMovement> filter, Dropped dropped);
+
     /** Returns an account's latest order with this client order id in a market, or null. */
     OrderState order(long accountId, int instrumentId, String clientOrderId, Dropped dropped);
 

@@ -40,7 +40,11 @@ public final class ModelReader
             {
                 while (image.hasMore())
                 {
-                    state.imageOfAccount(image, 0, true);
+                    final AccountView account = state.imageOfAccount(image, 0, true);
+                    if (image.isSince(ModelWriter.SINCE_INTERNAL_MOVEMENTS))
+                    {
+                        account.money().imageOfInternal(image, state.moneyPools);
+                    }
                 }
             }
             case OPEN_ORDERS ->
@@ -55,9 +59,21 @@ public final class ModelReader
             {
                 state.restoredEventSeq = image.value(0L);
                 hasEnded = true;
+                if (!image.isSince(ModelWriter.SINCE_INTERNAL_MOVEMENTS))
+                {
+                    markInternalMovementsMissing();
+                }
             }
         }
         return !hasEnded;
+    }
+
+    /** Each account lacks them up to the event at which it was saved. Later ones are replayed, and may be in both. */
+    private void markInternalMovementsMissing()
+    {
+        final long timeNs = state.accounts.stream().mapToLong(AccountView::updateTimeNs).max().orElse(0);
+        final HistoryGap gap = new HistoryGap(0, 0, timeNs, state.restoredEventSeq);
+        state.accounts.forEach((account) -> account.money().markInternalMissing(gap));
     }
 
     /**

@@ -156,13 +156,14 @@ final class ModelState
         orders.amendments.image(image);
     }
 
-    void imageOfAccount(final ModelSerializer image, final long accountId, final boolean hasOpenOrders)
+    AccountView imageOfAccount(final ModelSerializer image, final long accountId, final boolean hasOpenOrders)
     {
         final AccountView account = accountOf(image.value(accountId));
         account.image(image, moneyPools, eventSeq);
         balanceCount += image.isReading() ? account.balanceCount() : 0;
         orderRates.image(image, account.accountId());
         orders.image(image, account, hasOpenOrders);
+        return account;
     }
 
     void imageOfBook(final ModelSerializer image, final int instrumentId)

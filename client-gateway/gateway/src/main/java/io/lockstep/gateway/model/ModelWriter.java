@@ -12,6 +12,7 @@ public final class ModelWriter
     private static final int PART_LENGTH = 64 * 1024;
     private static final int ORDER_LENGTH = 200;
     private static final int SINCE_OPEN_ORDERS = 6;
+    static final int SINCE_INTERNAL_MOVEMENTS = 7;
 
     /** The type of a part. The ordinal is stored in the file. */
     enum Part
@@ -91,6 +92,10 @@ public final class ModelWriter
             final int openOrders = account.markets().stream().mapToInt((market) -> market.openOrders.size()).sum();
             final boolean isLarge = image.isSince(SINCE_OPEN_ORDERS) && openOrders > partLength / ORDER_LENGTH;
             model.imageOfAccount(image, account.accountId(), !isLarge);
+            if (image.isSince(SINCE_INTERNAL_MOVEMENTS))
+            {
+                account.money().imageOfInternal(image, model.moneyPools);
+            }
             model.cursor = isLarge ? new OpenOrderCursor(model.orders, account, model.eventSeq) : null;
         }
     }

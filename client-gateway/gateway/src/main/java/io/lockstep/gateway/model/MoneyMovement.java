@@ -1,7 +1,7 @@
 package io.lockstep.gateway.model;
 
 /**
- * A deposit or withdrawal. Transfers between accounts and corrections are not movements.
+ * A deposit or a withdrawal. A transfer between accounts or an adjustment is an internal one.
  *
  * @param eventSeq the event that started the movement.
  * @param transferId chosen by the requester.
@@ -28,7 +28,17 @@ public record MoneyMovement(
         /** The deposit or withdrawal is complete. */
         DONE,
         /** The withdrawal was cancelled, and its funds are available again. */
-        RELEASED
+        RELEASED,
+        /** A transfer between accounts or an adjustment, which is complete at once. */
+        INTERNAL
+    }
+
+    /** {@code amount} is negative for a debit. */
+    public static MoneyMovement internal(
+        final long eventSeq, final String transferId, final int assetId, final long amount, final long timeNs)
+    {
+        return new MoneyMovement(
+            eventSeq, transferId, amount > 0, assetId, Math.abs(amount), State.INTERNAL, timeNs, timeNs);
     }
 
     @Override

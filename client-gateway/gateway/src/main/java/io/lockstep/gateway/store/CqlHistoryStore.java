@@ -6,6 +6,7 @@ import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.TradeView;
@@ -112,6 +113,18 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     }
 
     @Override
+    public List<MoneyMovement> internalMovements(
+        final long accountId,
+        final int assetId,
+        final HistoryQuery query,
+        final Predicate<MoneyMovement> filter,
+        final Dropped dropped)
+    {
+        HistoryCoverage.requireLedger(store, requireProgress(dropped));
+        return new StoredLedgerReader(store, accountId, new QueryTimeout(clock)).find(assetId, query, filter, dropped);
+    }
+
+    @Override
     public OrderState order(
         final long accountId, final int instrumentId, final String clientOrderId, final Dropped dropped)
     {
@@ -147,8 +160,16 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         return found.isEmpty() ? null : found.get(0);
     }
 
-    /** Throws unless the bridge has written all events up to {@code dropped}; otherwise a page could lack entries. */
     private void requireAll(final Dropped dropped)
+    {
+        HistoryCoverage.requireOrders(store, requireProgress(dropped));
+    }
+
+    /**
+     * Returns the last event that the bridge has written. Throws unless that is {@code dropped} or later; otherwise a
+     * page could lack entries.
+     */
+    private long requireProgress(final Dropped dropped)
     {
         final Row progress =
             store.select("chain_id, event_seq FROM KS.settlement_progress WHERE id = ?", "main").one();
@@ -161,7 +182,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
             throw ApiErrors.busy("the store has the events up to " + progress.getLong(1) + ", this needs " +
                 (Long.MAX_VALUE == dropped.eventSeq() ? "later ones" : "those up to " + dropped.eventSeq()));
         }
-        HistoryCoverage.requireOrders(store, progress.getLong(1));
+        return progress.getLong(1);
     }
 
     private static <T> List<T> oldestFirst(final HistoryQuery query, final List<T> found)

@@ -30,11 +30,23 @@ record HistoryCoverage(long sinceSeq, Instant since)
     /** Throws if the order and fill tables are incomplete, because the bridge is or was configured to omit them. */
     static void requireOrders(final StoreSession store, final long progressEventSeq)
     {
-        final Row row = store.select("since_seq, event_seq FROM KS.history_progress WHERE id = ?", "orders").one();
+        requireNeverOmitted(store, "orders", progressEventSeq, "old orders and trades");
+    }
+
+    /** As {@link #requireOrders}, for the ledger. */
+    static void requireLedger(final StoreSession store, final long progressEventSeq)
+    {
+        requireNeverOmitted(store, "ledger", progressEventSeq, "old transfers and adjustments");
+    }
+
+    private static void requireNeverOmitted(
+        final StoreSession store, final String id, final long progressEventSeq, final String subject)
+    {
+        final Row row = store.select("since_seq, event_seq FROM KS.history_progress WHERE id = ?", id).one();
         if (null != row && (row.getLong(0) > 1 || row.getLong(1) < progressEventSeq))
         {
             throw ApiErrors.tooFarBack(
-                "the store was told to omit old orders and trades; an administrator can have it filled with them");
+                "the store was told to omit " + subject + "; an administrator can have it filled with them");
         }
     }
 

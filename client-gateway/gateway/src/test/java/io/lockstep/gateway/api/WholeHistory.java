@@ -4,6 +4,7 @@ import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
@@ -66,8 +67,29 @@ public final class WholeHistory implements HistoryStore
         final Predicate<MoneyMovement> filter,
         final Dropped dropped)
     {
-        return movements.stream().filter((movement) -> movement.isDeposit() == isDeposit &&
-            movement.eventSeq() <= dropped.eventSeq()).filter(filter).limit(query.limit()).toList();
+        return movements(false, query, filter.and((movement) -> movement.isDeposit() == isDeposit), dropped);
+    }
+
+    @Override
+    public List<MoneyMovement> internalMovements(
+        final long accountId,
+        final int assetId,
+        final HistoryQuery query,
+        final Predicate<MoneyMovement> filter,
+        final Dropped dropped)
+    {
+        return movements(true, query, filter, dropped);
+    }
+
+    private List<MoneyMovement> movements(
+        final boolean isInternal,
+        final HistoryQuery query,
+        final Predicate<MoneyMovement> filter,
+        final Dropped dropped)
+    {
+        return movements.stream().filter((movement) -> movement.eventSeq() <= dropped.eventSeq() &&
+            isInternal == (MoneyMovement.State.INTERNAL == movement.state()))
+            .filter(filter).limit(query.limit()).toList();
     }
 
     @Override

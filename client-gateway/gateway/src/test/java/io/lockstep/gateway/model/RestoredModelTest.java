@@ -1,6 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderStatus;
@@ -77,6 +78,26 @@ class RestoredModelTest
         restore(writer);
         assertEquals(1, model.orderRates().inDay(BOB, model.clusterTimeNs()));
         assertEquals(1, restored.orderRates().inDay(BOB, model.clusterTimeNs()));
+    }
+
+    /** A format without them must not pass for an account that had none. */
+    @ParameterizedTest
+    @CsvSource({"6, 0, false", "7, 1, true"})
+    void shouldKeepTransfersOrKnowThatTheyAreMissing(final int savedFormat, final int kept, final boolean isWhole)
+    {
+        format = savedFormat;
+        script.reference().account(ALICE).money(BalanceReason.TRANSFER_IN, ALICE, EventScript.BTC, 5, 0, "t");
+        restore(new ModelWriter(model));
+        for (int saves = 0; saves < 2; saves++)
+        {
+            final HistoryPage<MoneyMovement> page = restored.account(ALICE).money()
+                .internalMovements(HistoryQuery.newest(HistoryQuery.EVERYWHERE, 10), (any) -> true);
+            assertEquals(kept, page.entries().size());
+            assertEquals(isWhole, page.isWhole());
+            format = ModelSerializer.FORMAT;
+            parts.clear();
+            restore(new ModelWriter(restored));
+        }
     }
 
     @Test

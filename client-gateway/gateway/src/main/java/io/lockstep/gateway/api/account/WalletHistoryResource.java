@@ -3,6 +3,7 @@ package io.lockstep.gateway.api.account;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.MovementSelection;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
@@ -13,6 +14,7 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.ReferenceData;
@@ -110,7 +112,7 @@ public final class WalletHistoryResource
         {
             case RELEASED -> 1;
             case HELD -> 4;
-            case DONE -> 6;
+            case DONE, INTERNAL -> 6;
         };
     }
 
@@ -127,13 +129,17 @@ public final class WalletHistoryResource
         final TimeRange times = TimeRange.of(call.params());
         final int offset = (int)call.params().optionalLong("offset", 0, MAX_OFFSET, 0);
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_MOVEMENTS, MAX_MOVEMENTS);
+        // A program written for an earlier release takes every entry for money that entered or left the exchange.
+        final boolean hasInternal = call.params().has("includeInternal") ?
+            call.params().optionalBoolean("includeInternal") :
+            ClientOrderIdRule.BINANCE == call.key().clientOrderIdRule();
         call.params().requireAllRead();
-        final Predicate<MoneyMovement> wanted =
-            filter.and((movement) -> null == coin || movement.assetId() == coin.assetId());
+        final MovementSelection wanted =
+            new MovementSelection(isDeposit, hasInternal, null == coin ? 0 : coin.assetId(), filter);
         final HistoryQuery query = new HistoryQuery(
             HistoryQuery.EVERYWHERE, HistoryQuery.ANY_ORDER, 0, times.startNs(), times.endNs(), true, false,
             offset + limit);
-        return cluster.withModel(call, (model) -> history.movements(call, model, isDeposit, query, wanted, (page) ->
+        return cluster.withModel(call, (model) -> history.movements(call, model, wanted, query, (page) ->
         {
             final JsonWriter json = new JsonWriter().beginArray();
             for (final MoneyMovement movement : page.subList(Math.min(offset, page.size()), page.size()))
@@ -147,7 +153,7 @@ public final class WalletHistoryResource
                     .field("network", "")
                     .field("address", "")
                     .field("addressTag", "")
-                    .field("transferType", 0);
+                    .field("transferType", MoneyMovement.State.INTERNAL == movement.state() ? 1 : 0);
                 writer.write(json, movement, asset);
                 json.endObject();
             }

@@ -3,6 +3,7 @@ package io.lockstep.gateway.api.account;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.sbe.common.BalanceReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,5 +157,41 @@ class WalletHistoryTest
         assertEquals(200, response.statusCode(), response.body());
         return Pattern.compile("\"free\":\"([^\"]+)\"").matcher(response.body()).results()
             .map((match) -> match.group(1)).toList();
+    }
+
+    @Test
+    void shouldListTransfersAndAdjustmentsAsInternalMovements() throws IOException
+    {
+        money(BalanceReason.DEPOSIT, EventScript.BTC, 100, 0, "d1");
+        money(BalanceReason.TRANSFER_IN, EventScript.USDT, 5, 0, "in");
+        money(BalanceReason.TRANSFER_OUT, EventScript.BTC, -6, 0, "out");
+        money(BalanceReason.WITHDRAWAL, EventScript.BTC, -7, 0, "w1");
+        money(BalanceReason.ADJUSTMENT, EventScript.BTC, 8, 0, "credit");
+        money(BalanceReason.ADJUSTMENT, EventScript.BTC, -9, 0, "debit");
+        assertEquals(List.of("w1"), ids(WITHDRAWALS, ""));
+        assertEquals(List.of("debit", "w1", "out"), ids(WITHDRAWALS, "includeInternal=true&status=6"));
+
+        http.keys.configure("reader", (options) -> options.with(ClientOrderIdRule.BINANCE));
+        assertEquals(List.of("credit", "in", "d1"), ids(DEPOSITS, ""));
+        assertEquals(List.of("in"), ids(DEPOSITS, "offset=1&limit=1"));
+        assertEquals(List.of("credit", "d1"), ids(DEPOSITS, "coin=BTC"));
+        assertEquals(List.of("d1"), ids(DEPOSITS, "includeInternal=false"));
+        final String out = get(WITHDRAWALS, "withdrawOrderId=out").body();
+        assertTrue(out.contains("\"amount\":\"0.00000006\"") && out.contains("\"transferType\":1"), out);
+    }
+
+    @Test
+    void shouldTakeEvictedTransfersFromTheStore()
+    {
+        money(BalanceReason.TRANSFER_IN, EventScript.BTC, 1, 0, "t0");
+        final long firstSeq = http.cluster.script.eventSeq();
+        for (int i = 1; i <= 1_000; i++)
+        {
+            money(BalanceReason.TRANSFER_IN, EventScript.BTC, 1, 0, "t" + i);
+        }
+        assertEquals(List.of(), ids(DEPOSITS, ""));
+        assertError(400, -1127, get(DEPOSITS, "includeInternal=true&offset=999"));
+        http.store = http.everything(MoneyMovement.internal(firstSeq, "t0", EventScript.BTC, 1, 1));
+        assertEquals(List.of("t1", "t0"), ids(DEPOSITS, "includeInternal=true&offset=999"));
     }
 }
