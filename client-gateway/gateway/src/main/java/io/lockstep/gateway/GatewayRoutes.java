@@ -79,7 +79,7 @@ public final class GatewayRoutes
         new DerivativesResource(epochMicros).addTo(router);
         new TradesResource(port, history).addTo(router);
         new TransparencyResource(port, history, venue, epochMicros).addTo(router);
-        new CandleResource(port, epochMicros).addTo(router);
+        new CandleResource(port, history, epochMicros).addTo(router);
         new TickerResource(port, epochMicros).addTo(router);
         new WalletResource(port).addTo(router);
         new StubResource().addTo(router);

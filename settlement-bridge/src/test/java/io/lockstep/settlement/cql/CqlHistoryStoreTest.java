@@ -9,6 +9,10 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.Candle;
+import io.lockstep.gateway.model.CandleInterval;
+import io.lockstep.gateway.model.Candles;
+import io.lockstep.gateway.model.EvictedCandlePage;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
@@ -37,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -439,6 +444,29 @@ class CqlHistoryStoreTest
             }
         }
         assertTrue(found > QUERIES, "seed " + seed + " finds only " + found);
+    }
+
+    @ParameterizedTest
+    @EnumSource(CandleInterval.class)
+    void shouldFindTheSameCandlesAsAModelThatKeepsAll(final CandleInterval interval)
+    {
+        final Candles candles = MODEL.book(1).candles();
+        final long endMs = candles.lastTradeMs();
+        final long firstMs = candles.oldest(CandleInterval.SECOND_1, 0, 0, endMs, 1).candles().get(0).openTimeMs();
+        final long partMs = Map.of("1s", 1_000L, "30m", 900_000L, "4h", 3_600_000L, "1w", 86_400_000L)
+            .getOrDefault(interval.code(), 60_000L);
+        try (CqlHistoryStore history = open())
+        {
+            assertTrue(history.isThere());
+            for (final long startMs : List.of(0L, interval.beginOf((firstMs + endMs) / 2, 0)))
+            {
+                final List<Candle> expected = candles.oldest(interval, 0, startMs, endMs, 50).candles();
+                assertFalse(expected.isEmpty());
+                assertEquals(expected, new EvictedCandlePage(
+                    interval, 0, startMs, interval.beginOf(endMs, 0), 50, partMs, (endMs / partMs + 1) * partMs,
+                    List.of(), 0).complete(history, 1, MODEL.chainId(), MODEL.book(1).lastTradeId()));
+            }
+        }
     }
 
     @Test

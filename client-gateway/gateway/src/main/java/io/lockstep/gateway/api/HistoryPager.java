@@ -6,6 +6,8 @@ import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.AggregateTrade;
+import io.lockstep.gateway.model.Candle;
+import io.lockstep.gateway.model.EvictedCandlePage;
 import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
@@ -170,6 +172,20 @@ public final class HistoryPager
             reader, bounds);
     }
 
+    /** Completes a page of candles from the store. {@code withoutStore} replies or throws if there is none. */
+    public void candles(
+        final HttpCall call,
+        final ReadModel model,
+        final int instrumentId,
+        final EvictedCandlePage page,
+        final Consumer<List<Candle>> reader,
+        final Consumer<String> withoutStore)
+    {
+        final long chainId = model.chainId();
+        final long lastTradeId = model.book(instrumentId).lastTradeId();
+        askOrElse(call, withoutStore, () -> reader.accept(page.complete(older, instrumentId, chainId, lastTradeId)));
+    }
+
     private static Dropped droppedFrom(final HistoryPage<?> page, final ReadModel model)
     {
         return new Dropped(model.chainId(), page.lastDroppedEventSeq(), page.lastDroppedNs());
@@ -202,20 +218,28 @@ public final class HistoryPager
      */
     private void ask(final HttpCall call, final Function<String, ApiException> errorFor, final Runnable question)
     {
+        askOrElse(call, (store) -> call.fail(errorFor.apply(store)), question);
+    }
+
+    private void askOrElse(final HttpCall call, final Consumer<String> withoutStore, final Runnable question)
+    {
         if (null == older)
         {
-            throw errorFor.apply(NO_STORE);
+            withoutStore.accept(NO_STORE);
+            return;
         }
-        final ApiException notReached = errorFor.apply(STORE_NOT_REACHED);
         try
         {
             executor.execute(() -> call.run(() ->
             {
-                if (!older.isThere())
+                if (older.isThere())
                 {
-                    throw notReached;
+                    question.run();
                 }
-                question.run();
+                else
+                {
+                    withoutStore.accept(STORE_NOT_REACHED);
+                }
             }));
         }
         catch (final RejectedExecutionException ex)

@@ -158,6 +158,12 @@ public final class BookView
         return trades.isEmpty() ? candles.lastPrice() : trades.getLast().price();
     }
 
+    /** The id of the last trade, or of a later one in another market; negative before the first. */
+    public long lastTradeId()
+    {
+        return trades.isEmpty() ? lastEvictedTradeId : trades.getLast().tradeId();
+    }
+
     /** The centre of the price band: the last price, or before the first trade the configured one. 0 for none. */
     public long referencePrice()
     {

@@ -2,6 +2,7 @@ package io.lockstep.gateway.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The recent candles of one instrument and one interval. Candles without trades are not stored. Confined to the read
@@ -114,6 +115,36 @@ final class CandleSeries
             sums.add(candles.get(next++));
         }
         return next;
+    }
+
+    /** Merges the complete candles into the first {@code limit} candles of a longer interval that have trades. */
+    List<Candle> kept(final CandleInterval interval, final long offsetMs, final int limit)
+    {
+        final List<Candle> merged = new ArrayList<>();
+        int index = indexOf(keptFromMs);
+        while (index < candles.size() && merged.size() < limit)
+        {
+            final CandleAccumulator sums =
+                new CandleAccumulator(interval.beginOf(candles.get(index).beginMs, offsetMs), 0);
+            final long endMs = interval.shift(sums.beginMs, 1, offsetMs);
+            index = addTo(sums, index, endMs);
+            merged.add(sums.toCandle(endMs - 1));
+        }
+        return merged;
+    }
+
+    /**
+     * A trade that a store must have to replace the evicted candles; 0 if none has followed them. After a start from a
+     * node snapshot, the first candle here lacks its beginning. A store never catches up with a long candle that is
+     * still open, so its first trade must do.
+     */
+    long tradeIdAfterEvicted()
+    {
+        if (candles.isEmpty())
+        {
+            return 0;
+        }
+        return lengthMs > TimeUnit.SECONDS.toMillis(1) ? candles.get(0).firstTradeId : candles.get(0).lastTradeId;
     }
 
     void image(final ModelSerializer image)

@@ -124,7 +124,7 @@ public final class Candles
         final CandleSeries series = longestPartOf(interval, offsetMs);
         if (NEVER == firstTradeMs)
         {
-            return new CandlePage(candles, true, series.keptFromMs());
+            return new CandlePage(candles, series.keptFromMs(), null);
         }
         final boolean hasPast = null != past();
         long beginMs = Math.max(firstBeginMs, interval.beginOf(hasPast ? past.beginMs() : firstTradeMs, offsetMs));
@@ -132,7 +132,9 @@ public final class Candles
             interval.beginOf(firstTradeMs, offsetMs);
         if (beginMs <= lastBeginMs && beginMs < series.keptFromMs() && !isBeforeTrades)
         {
-            return new CandlePage(candles, false, series.keptFromMs());
+            return new CandlePage(candles, series.keptFromMs(), new EvictedCandlePage(
+                interval, offsetMs, beginMs, lastBeginMs, limit, series.lengthMs(), series.keptFromMs(),
+                series.kept(interval, offsetMs, limit), series.tradeIdAfterEvicted()));
         }
         int index = series.indexOf(beginMs);
         long price = hasPast && beginMs <= firstTradeMs ? past.lastPrice() : series.priceBefore(index);
@@ -149,7 +151,7 @@ public final class Candles
         {
             past.addTo(candles);
         }
-        return new CandlePage(candles, true, series.keptFromMs());
+        return new CandlePage(candles, series.keptFromMs(), null);
     }
 
     private CandleSeries longestPartOf(final CandleInterval interval, final long offsetMs)

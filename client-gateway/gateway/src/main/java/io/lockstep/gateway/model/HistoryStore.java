@@ -3,6 +3,7 @@ package io.lockstep.gateway.model;
 import io.lockstep.projection.OrderState;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Queries the history that the read model has evicted. Every call may block. Thread-safe. */
@@ -32,6 +33,15 @@ public interface HistoryStore
 
     /** Returns a page of a market's aggregate trades up to {@code lastTradeId}, oldest first. */
     List<AggregateTrade> aggregateTrades(HistoryQuery query, long chainId, long lastTradeId);
+
+    /**
+     * Passes on the candles with trades that open in the query's time range, oldest first. They are {@code lengthMs}
+     * long or shorter.
+     *
+     * @param lengthMs a second, a minute, 15 minutes, an hour or a day.
+     * @param lastTradeId the store must have the trades up to this one.
+     */
+    void candles(HistoryQuery query, long lengthMs, long chainId, long lastTradeId, Consumer<Candle> reader);
 
     /**
      * Returns an account's latest deposits or withdrawals that started up to {@code dropped}, newest first. The query's

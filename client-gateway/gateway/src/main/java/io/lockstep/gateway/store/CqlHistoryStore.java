@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AggregateTrade;
+import io.lockstep.gateway.model.Candle;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -89,6 +91,26 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     public List<AggregateTrade> aggregateTrades(final HistoryQuery query, final long chainId, final long lastTradeId)
     {
         return oldestFirst(query, marketOf(query, chainId, lastTradeId).aggregates());
+    }
+
+    @Override
+    public void candles(
+        final HistoryQuery query,
+        final long lengthMs,
+        final long chainId,
+        final long lastTradeId,
+        final Consumer<Candle> reader)
+    {
+        if (StoredCandleReader.has(lengthMs))
+        {
+            final long eventSeq = new TradeTimeIndex(store, 0).eventSeqOf(lastTradeId);
+            requireProgress(new Dropped(chainId, eventSeq, 0));
+            new StoredCandleReader(store, new QueryTimeout(clock)).read(query, lengthMs, eventSeq, reader);
+        }
+        else
+        {
+            marketOf(query, chainId, lastTradeId).forEach((trade) -> reader.accept(Candle.of(trade)));
+        }
     }
 
     private StoredTradeReader marketOf(final HistoryQuery query, final long chainId, final long lastTradeId)

@@ -23,6 +23,27 @@ record HistoryCoverage(long sinceSeq, Instant since)
             throw ApiErrors.busy("the store has this history up to event " + (null == row ? 0 : row.getLong(2)) +
                 ", this needs it up to " + eventSeq);
         }
+        return of(row);
+    }
+
+    /** Throws unless the candles are complete from the time {@code from} up to the event {@code eventSeq}. */
+    static void requireCandles(final StoreSession store, final Instant from, final long eventSeq)
+    {
+        final Row row =
+            store.select("since_seq, since_at, event_seq FROM KS.history_progress WHERE id = ?", "sums").one();
+        if (null == row || row.getLong(2) < eventSeq)
+        {
+            throw ApiErrors.tooFarBack("the store has no candles of that time; an administrator can have it filled");
+        }
+        final HistoryCoverage coverage = of(row);
+        if (!coverage.isWhole() && !from.isAfter(coverage.since))
+        {
+            throw coverage.tooFarBack("candles");
+        }
+    }
+
+    private static HistoryCoverage of(final Row row)
+    {
         // A null time means that no row has been written since the upgrade.
         return new HistoryCoverage(row.getLong(0), row.isNull(1) ? Instant.now() : row.getInstant(1));
     }

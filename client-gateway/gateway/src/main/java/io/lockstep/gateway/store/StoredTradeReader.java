@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Reads one market's public trades from the store. Trade ids are gapless across all markets and increase with time.
@@ -83,18 +84,26 @@ final class StoredTradeReader
     List<TradeView> trades()
     {
         final List<TradeView> found = new ArrayList<>();
+        forEach(found::add);
+        requireWhole(found);
+        return found;
+    }
+
+    /** Passes on the trades in the query's direction, without keeping them. */
+    void forEach(final Consumer<TradeView> reader)
+    {
         final Iterator<Row> rows = rows(Math.max(firstId, firstCoveredId), lastId);
-        while (found.size() < query.limit() && rows.hasNext())
+        int count = 0;
+        while (count < query.limit() && rows.hasNext())
         {
             timeout.check();
             final TradeView trade = TakerTrade.of(rows.next()).trade;
             if (isWithinTimes(trade))
             {
-                found.add(trade);
+                reader.accept(trade);
+                count++;
             }
         }
-        requireWhole(found);
-        return found;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AggregateTrade;
+import io.lockstep.gateway.model.Candle;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
@@ -12,6 +13,7 @@ import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.OrderState;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A store with the history of a model that drops nothing. */
@@ -56,6 +58,17 @@ public final class WholeHistory implements HistoryStore
     public List<AggregateTrade> aggregateTrades(final HistoryQuery query, final long chainId, final long lastTradeId)
     {
         return all.book(query.instrumentId()).aggregateTrades().page(query).entries();
+    }
+
+    @Override
+    public void candles(
+        final HistoryQuery query,
+        final long lengthMs,
+        final long chainId,
+        final long lastTradeId,
+        final Consumer<Candle> reader)
+    {
+        marketTrades(query, chainId, lastTradeId).forEach((trade) -> reader.accept(Candle.of(trade)));
     }
 
     /** The model keeps no more of these than any: a test gives what it asks for. */

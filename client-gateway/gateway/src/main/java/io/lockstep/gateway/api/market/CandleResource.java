@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api.market;
 
 import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
@@ -16,8 +17,10 @@ import io.lockstep.gateway.model.CandlePage;
 import io.lockstep.gateway.model.Candles;
 import io.lockstep.projection.Instrument;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /** The candlestick (kline) routes. */
@@ -28,12 +31,14 @@ public final class CandleResource
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
+    private final HistoryPager history;
     private final LongSupplier epochMicros;
 
-    public CandleResource(final AsyncClusterClient port, final LongSupplier epochMicros)
+    public CandleResource(final AsyncClusterClient port, final HistoryPager history, final LongSupplier epochMicros)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
+        this.history = history;
         this.epochMicros = epochMicros;
     }
 
@@ -72,13 +77,26 @@ public final class CandleResource
             final CandlePage page = times.hasStart() ?
                 candles.oldest(interval, offsetMs, roundUp(times.startNs()), endMs, limit) :
                 candles.newest(interval, offsetMs, endMs, limit);
-            if (!page.isWhole())
+            final BiConsumer<JsonWriter, Candle> writer = (json, candle) -> write(call, json, instrument, candle);
+            if (page.isWhole())
             {
-                throw ApiErrors.tooFarBack(
-                    "startTime, endTime, limit: candles of " + interval.code() + " in this time zone begin at " +
-                    call.time(TimeUnit.MILLISECONDS.toNanos(page.keptFromMs())));
+                call.replyList(page.candles(), writer);
+                return;
             }
-            call.replyList(page.candles(), (json, candle) -> write(call, json, instrument, candle));
+            // Libraries ask from time 0 to learn where the history begins. Without a store it begins in memory.
+            final List<Candle> oldestKept = 0 == times.startNs() ?
+                candles.oldest(interval, offsetMs, page.keptFromMs(), endMs, limit).candles() : List.of();
+            history.candles(
+                call, model, instrument.instrumentId(), page.evicted(), (all) -> call.replyList(all, writer), (store) ->
+                {
+                    if (oldestKept.isEmpty())
+                    {
+                        throw ApiErrors.tooFarBack(
+                            "startTime, endTime, limit: candles of " + interval.code() + " in this time zone begin " +
+                            "at " + call.time(TimeUnit.MILLISECONDS.toNanos(page.keptFromMs())) + ", and " + store);
+                    }
+                    call.replyList(oldestKept, writer);
+                });
         });
     }
 

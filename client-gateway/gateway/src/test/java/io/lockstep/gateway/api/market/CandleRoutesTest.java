@@ -136,6 +136,26 @@ class CandleRoutesTest
         assertEquals(List.of(250_000L), openTimes("interval=1s&limit=1&startTime=" + (MIDNIGHT_MS + 250_000)));
     }
 
+    @Test
+    void shouldTakeEvictedCandlesFromTheStore()
+    {
+        // Every other second has a trade. The oldest 250 candles are evicted at the 2,001st.
+        final String path = "/api/v3/klines?symbol=BTCUSDT&interval=1s&";
+        final List<String> queries = List.of(
+            "startTime=0&limit=3", "limit=600&startTime=" + (MIDNIGHT_MS + 1_000),
+            "limit=4&endTime=" + (MIDNIGHT_MS + 499_000), "endTime=" + (MIDNIGHT_MS + 2_000));
+        List<String> expected = null;
+        for (int i = 0; i <= 2_001; i++)
+        {
+            trade(MIDNIGHT_MS + i * 2_000L, 5_000_000 + i % 7, 0 == i % 3 ? Side.BUY : Side.SELL);
+            expected = 1_000 == i ? queries.stream().map((query) -> http.get(path + query).body()).toList() : expected;
+        }
+        assertEquals(List.of(499_000L), openTimes("interval=1s&startTime=0&limit=1"));
+
+        http.store = http.everything();
+        assertEquals(expected, queries.stream().map((query) -> http.get(path + query).body()).toList());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "symbol=BTCUSDT, -1102", "interval=1m, -1102", "symbol=BTCUSDT&interval=1D, -1120",
