@@ -92,7 +92,7 @@ public final class RequestRateLimiter
         }
     }
 
-    /** The order rate bounds these requests. A mass cancel that finds nothing is not bounded, so it keeps its weight. */
+    /** The order rate bounds these requests, except for a mass cancel that finds nothing. */
     private static boolean isFreeIfApplied(final HttpCall call)
     {
         return null != call.key() && ClientOrderIdRule.BINANCE == call.key().clientOrderIdRule() &&

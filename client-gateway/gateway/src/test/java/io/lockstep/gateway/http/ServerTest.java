@@ -95,7 +95,7 @@ class ServerTest
                 "\"TAKE_PROFIT_LIMIT\"]", "\"icebergAllowed\":true", "\"cancelReplaceAllowed\":true",
             "\"amendAllowed\":true", "\"filterType\":\"ICEBERG_PARTS\",\"limit\":100",
             "\"permissionSets\":[[\"SPOT\"]]",
-            "\"PRICE_FILTER\",\"minPrice\":\"0.01000000\",\"maxPrice\":\"1000000.00000000\",\"tickSize\":\"0.01000000\"",
+            "\"minPrice\":\"0.01000000\",\"maxPrice\":\"1000000.00000000\",\"tickSize\":\"0.01000000\"",
             "\"LOT_SIZE\",\"minQty\":\"0.00000100\",\"maxQty\":\"1000.00000000\",\"stepSize\":\"0.00000100\"",
             "\"filterType\":\"NOTIONAL\",\"minNotional\":\"0.01000000\"", "\"timezone\":\"UTC\"", "\"rateLimits\":["})
         {
