@@ -232,6 +232,11 @@ public final class BookView
         day.image(image);
         fiveMinutes.image(image);
         candles.image(image);
+    }
+
+    /** Older formats lack it, so a market from such a file has no reference price until it trades. */
+    void imageOfOpeningPrice(final ModelSerializer image)
+    {
         if (image.isSince(SINCE_OPENING_PRICE))
         {
             openingPrice = image.value(openingPrice);

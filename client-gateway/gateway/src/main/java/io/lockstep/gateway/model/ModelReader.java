@@ -54,7 +54,7 @@ public final class ModelReader
                     state.orders.imageOfOpenOrder(image, OrderCodec.BLANK);
                 }
             }
-            case BOOK -> state.imageOfBook(image, 0);
+            case BOOK -> state.imageOfBook(image, 0).imageOfOpeningPrice(image);
             default ->
             {
                 state.restoredEventSeq = image.value(0L);

@@ -166,8 +166,10 @@ final class ModelState
         return account;
     }
 
-    void imageOfBook(final ModelSerializer image, final int instrumentId)
+    BookView imageOfBook(final ModelSerializer image, final int instrumentId)
     {
-        bookOf(image.value(instrumentId)).image(image, eventSeq);
+        final BookView book = bookOf(image.value(instrumentId));
+        book.image(image, eventSeq);
+        return book;
     }
 }

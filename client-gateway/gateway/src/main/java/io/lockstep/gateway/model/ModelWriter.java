@@ -72,7 +72,7 @@ public final class ModelWriter
             }
             case ACCOUNTS -> writeAccounts(image);
             case OPEN_ORDERS -> model.cursor = model.cursor.write(image, partLength) ? model.cursor : null;
-            case BOOK -> model.imageOfBook(image, instrumentIds[nextBook++]);
+            case BOOK -> model.imageOfBook(image, instrumentIds[nextBook++]).imageOfOpeningPrice(image);
             default -> image.value(model.eventSeq);
         }
         return Part.END != last;

@@ -2,8 +2,10 @@ package io.lockstep.gateway.security;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 
 /** An Ed25519 or RSA public key. Only the client holds the private key. */

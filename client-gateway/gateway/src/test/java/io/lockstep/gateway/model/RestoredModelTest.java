@@ -101,6 +101,14 @@ class RestoredModelTest
     }
 
     @Test
+    void shouldKeepTheReferencePriceOfAMarketThatHasNotTraded()
+    {
+        script.reference().instrument(2, "NEW", 2, 6, 1_234);
+        restore(new ModelWriter(model));
+        assertEquals(1_234, restored.book(2).referencePrice());
+    }
+
+    @Test
     void shouldFindTheOrderThatHadAnIdLast()
     {
         script.reference().account(ALICE)

@@ -187,6 +187,7 @@ class ApiMethodTest
     /** Without what differs from one second to the next. */
     private static String steady(final String json)
     {
-        return json.replaceAll("\"(serverTime|closeTime|openTime)\":[0-9]+", "").replaceAll("[0-9a-f]{64}", "key");
+        return json.replaceAll("\"(serverTime|closeTime|openTime|timestamp)\":[0-9]+", "")
+            .replaceAll("[0-9a-f]{64}", "key");
     }
 }
