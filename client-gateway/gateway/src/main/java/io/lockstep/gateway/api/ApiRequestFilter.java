@@ -121,6 +121,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         final RequestMetrics.Measured measured = counts.begin(sink);
         final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
         call.cameFrom(request.address());
+        call.names(null == request.apiKey() ? null : keys.find(request.apiKey()));
         call.run(() ->
         {
             meter.begin(call, request.address(), request.body().length > 0);
@@ -155,6 +156,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         final RequestMetrics.Measured measured = counts.begin(sink);
         final HttpCall call = new HttpCall(request.method(), request.path(), new Params(), measured);
         call.cameFrom(request.address());
+        call.names(null == request.apiKey() ? null : keys.find(request.apiKey()));
         call.run(() ->
         {
             meter.begin(call, request.address(), true);

@@ -56,6 +56,7 @@ public final class HttpCall
     private ResponseTimeUnit answerTimes = ResponseTimeUnit.MILLISECOND;
     private String acceptedTypes = "";
     private ApiKey key;
+    private ApiKey namedKey;
     private Supplier<byte[]> signedBytes;
     private int partNumber;
     private long signedAtNs;
@@ -230,7 +231,8 @@ public final class HttpCall
     /** Whether the API key gets Binance's answer where that differs from a released one. */
     public boolean hasBinanceRule()
     {
-        return null != key && key.hasBinanceRule();
+        final ApiKey known = null == key ? namedKey : key;
+        return null != known && known.hasBinanceRule();
     }
 
     public boolean permits(final Permission permission)
@@ -248,6 +250,12 @@ public final class HttpCall
     public long signedAtNs()
     {
         return signedAtNs;
+    }
+
+    /** Sets the key that the request names, or null. It is not authenticated, and only selects the error codes. */
+    void names(final ApiKey named)
+    {
+        namedKey = named;
     }
 
     void signedBy(final ApiKey signer, final long timeNs, final long expiryUs)

@@ -322,19 +322,13 @@ public final class Params
         {
             throw ApiErrors.illegal(name, DIGITS.pattern());
         }
-        try
+        final long value = Decimals.parse(text, 0);
+        if (Decimals.TOO_LARGE == value || value < min || value > max)
         {
-            final long value = Long.parseLong(text);
-            if (value >= min && value <= max)
-            {
-                return value;
-            }
+            final String rule = "must be " + min + " to " + max + ", not " + text;
+            throw Decimals.TOO_LARGE == value ? ApiErrors.overflow(name, rule) : ApiErrors.invalid(name, rule);
         }
-        catch (final NumberFormatException ex)
-        {
-            // Twenty digits may overflow a long. That gets the range error below.
-        }
-        throw ApiErrors.invalid(name, "must be " + min + " to " + max + ", not " + text);
+        return value;
     }
 
     private static long parseDecimal(final String name, final String text, final int scale)
@@ -350,7 +344,7 @@ public final class Params
         }
         if (Decimals.TOO_LARGE == mantissa)
         {
-            throw ApiErrors.invalid(
+            throw ApiErrors.overflow(
                 name, "must be at most " + Decimals.toText(Long.MAX_VALUE, scale) + ", not " + text);
         }
         return mantissa;

@@ -8,7 +8,6 @@ import io.lockstep.gateway.limits.FillRateLimiter;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.OrderRateTracker;
-import io.lockstep.gateway.security.ClientOrderIdRule;
 import org.agrona.concurrent.EpochClock;
 
 import java.net.InetAddress;
@@ -95,8 +94,7 @@ public final class RequestRateLimiter
     /** The order rate bounds these requests, except for a mass cancel that finds nothing. */
     private static boolean isFreeIfApplied(final HttpCall call)
     {
-        return null != call.key() && ClientOrderIdRule.BINANCE == call.key().clientOrderIdRule() &&
-            ("POST".equals(call.method()) ? NEW_ORDERS.containsKey(call.path()) :
+        return call.hasBinanceRule() && ("POST".equals(call.method()) ? NEW_ORDERS.containsKey(call.path()) :
             "DELETE".equals(call.method()) && CANCELS.contains(call.path()));
     }
 

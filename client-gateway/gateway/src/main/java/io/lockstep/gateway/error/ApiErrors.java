@@ -13,6 +13,7 @@ public final class ApiErrors
     /** The message when a command may or may not have been applied. */
     public static final String OUTCOME_UNKNOWN =
         "Timeout waiting for response from backend server. Send status unknown; execution status unknown.";
+    public static final String BAD_COMBINATION = "Combination of optional parameters invalid.";
     /** Some client libraries treat an order's state as unknown only if the body contains this sentence. */
     private static final String CHECK_REQUEST = "Unknown error, please check your request or try again later.";
 
@@ -47,6 +48,12 @@ public final class ApiErrors
         return badRequest(-1130, "Data sent for parameter '" + name + "' is not valid.", name + ": " + rule);
     }
 
+    /** A number does not fit into 64 bits. */
+    public static ApiException overflow(final String name, final String rule)
+    {
+        return invalid(name, rule).forBinanceKeys(-1108, "Parameter '" + name + "' overflowed.");
+    }
+
     /** A decimal has more than {@code scale} fraction digits. The gateway never rounds. */
     public static ApiException tooPrecise(final String name, final int scale)
     {
@@ -63,7 +70,7 @@ public final class ApiErrors
     /** Optional parameters exclude each other. */
     public static ApiException badCombination(final String detail)
     {
-        return badRequest(-1128, "Combination of optional parameters invalid.", detail);
+        return badRequest(-1128, BAD_COMBINATION, detail);
     }
 
     /** The request has parameters that no handler has read. */

@@ -70,7 +70,9 @@ public final class RecvWindowValidator
             {
                 throw ApiErrors.badRequest(
                     -1131, "recvWindow must be less than " + MAX_RECV_WINDOW_MS + ".",
-                    "recvWindow: at most " + MAX_RECV_WINDOW_MS + " ms");
+                    "recvWindow: at most " + MAX_RECV_WINDOW_MS + " ms")
+                    .forBinanceKeys(-1102, "'recvWindow' contains unexpected value. Cannot be greater than " +
+                        MAX_RECV_WINDOW_MS + '.');
             }
         }
 

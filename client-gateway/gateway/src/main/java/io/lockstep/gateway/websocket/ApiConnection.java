@@ -328,7 +328,8 @@ final class ApiConnection extends WebSocketConnection
         final Value wanted = message.named().get(SUBSCRIPTION_ID);
         if (null != wanted && !subscriptions().containsKey(wanted.text()))
         {
-            throw ApiErrors.invalid(SUBSCRIPTION_ID, "there is no " + wanted.text());
+            throw ApiErrors.invalid(SUBSCRIPTION_ID, "there is no " + wanted.text())
+                .forBinanceKeys(-2036, "User Data Stream subscription not active.");
         }
         reply(message, (json) ->
         {
@@ -383,7 +384,7 @@ final class ApiConnection extends WebSocketConnection
 
     private void reject(final ClientMessage message, final ApiException error)
     {
-        answer(message, error.httpStatus(), errorOf(error), List.of());
+        answer(message, error.httpStatus(), errorOf(error.variant(session.hasBinanceRule())), List.of());
     }
 
     /** There are no headers here, so the error of a rate limit says when to retry. */

@@ -30,6 +30,7 @@ final class ApiSession
     private final InetAddress address;
     private final LongSupplier epochMicros;
     private ApiKey key;
+    private boolean hasBinanceRule;
 
     /** {@code address} is the client's; null exempts it from address limits. */
     ApiSession(
@@ -76,7 +77,19 @@ final class ApiSession
             }
         });
         return new NamedRequest(method.httpMethod(), method.path(), params, timeUnit,
-            text(message, API_KEY), () -> prove(message), address, () -> identity(message));
+            keyName(message), () -> prove(message), address, () -> identity(message));
+    }
+
+    /** The key that a request names, else that of the logon; null if there is neither. */
+    private String keyName(final ClientMessage message)
+    {
+        return !message.named().containsKey(API_KEY) && isLoggedOn() ? key.key() : text(message, API_KEY);
+    }
+
+    /** Whether the key that last signed a session method gets Binance's error codes. */
+    boolean hasBinanceRule()
+    {
+        return hasBinanceRule;
     }
 
     /**
@@ -102,6 +115,7 @@ final class ApiSession
     ApiKey authenticateInWindow(final ClientMessage message)
     {
         final ApiKey signer = verifySignature(message);
+        hasBinanceRule = signer.hasBinanceRule();
         final long nowUs = epochMicros.getAsLong() + gate.interceptor().clockOffsetUs(signer);
         RecvWindowValidator.check(text(message, "timestamp"), text(message, "recvWindow"), nowUs);
         gate.interceptor().admit(message.method(), signer, address);

@@ -14,7 +14,6 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.ReferenceData;
@@ -131,8 +130,7 @@ public final class WalletHistoryResource
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_MOVEMENTS, MAX_MOVEMENTS);
         // A program written for an earlier release takes every entry for money that entered or left the exchange.
         final boolean hasInternal = call.params().has("includeInternal") ?
-            call.params().optionalBoolean("includeInternal") :
-            ClientOrderIdRule.BINANCE == call.key().clientOrderIdRule();
+            call.params().optionalBoolean("includeInternal") : call.hasBinanceRule();
         call.params().requireAllRead();
         final MovementSelection wanted =
             new MovementSelection(isDeposit, hasInternal, null == coin ? 0 : coin.assetId(), filter);

@@ -34,7 +34,8 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         final SymbolStatus status = SymbolStatus.optional(params);
         if (null != symbol && null != symbols)
         {
-            throw ApiErrors.notRequired("symbols", "send symbol or symbols");
+            throw ApiErrors.notRequired("symbols", "send symbol or symbols")
+                .forBinanceKeys(-1128, ApiErrors.BAD_COMBINATION);
         }
         if (null != symbol)
         {
@@ -113,6 +114,7 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         {
             // Malformed JSON gets the same error, below.
         }
-        throw ApiErrors.invalid(name, "must be a JSON list of strings, such as [\"BTCUSDT\"]");
+        throw ApiErrors.invalid(name, "must be a JSON list of strings, such as [\"BTCUSDT\"]")
+            .forBinanceKeys(-1135, "JSON sent for parameter '" + name + "' is not valid");
     }
 }

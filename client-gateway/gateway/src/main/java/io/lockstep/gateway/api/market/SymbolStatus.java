@@ -42,6 +42,7 @@ enum SymbolStatus
                 return status;
             }
         }
-        throw ApiErrors.invalid("symbolStatus", "must be TRADING, HALT, BREAK or CANCEL_ONLY");
+        throw ApiErrors.invalid("symbolStatus", "must be TRADING, HALT, BREAK or CANCEL_ONLY")
+            .forBinanceKeys(-1122, "Invalid symbolStatus.");
     }
 }

@@ -207,7 +207,8 @@ public final class TickerResource
     {
         if (!params.has("symbol") && !params.has("symbols"))
         {
-            throw ApiErrors.mandatory("symbol");
+            throw ApiErrors.mandatory("symbol")
+                .forBinanceKeys(-1102, "Param 'symbol' or 'symbols' must be sent, but both were empty/null!");
         }
     }
 
@@ -216,7 +217,7 @@ public final class TickerResource
         final String type = params.optional("type");
         if (null != type && !"FULL".equals(type) && !"MINI".equals(type))
         {
-            throw ApiErrors.invalid("type", "must be FULL or MINI");
+            throw ApiErrors.invalid("type", "must be FULL or MINI").forBinanceKeys(-1139, "Invalid ticker type.");
         }
         return !"MINI".equals(type);
     }
