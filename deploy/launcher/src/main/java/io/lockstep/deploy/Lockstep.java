@@ -17,6 +17,7 @@ import io.lockstep.deploy.command.NodeCommand;
 import io.lockstep.deploy.command.ProveBalanceCommand;
 import io.lockstep.deploy.command.ProveLiabilitiesCommand;
 import io.lockstep.deploy.command.ReplayCommand;
+import io.lockstep.deploy.command.RunCommand;
 import io.lockstep.deploy.command.SettlementCommand;
 import io.lockstep.deploy.command.SmokeCommand;
 import io.lockstep.deploy.command.SnapshotCommand;
@@ -53,7 +54,7 @@ import picocli.CommandLine.Spec;
         "Exit codes: 0 success, 1 failure, 2 usage error. Each command has its own --help."},
     subcommands = {
         UpCommand.class, StatusCommand.class, DemoCommand.class, DownCommand.class, CqlCommand.class,
-        TopicCommand.class, VerifyCommand.class, CheckStoresCommand.class,
+        TopicCommand.class, VerifyCommand.class, CheckStoresCommand.class, RunCommand.class,
         LoadCommand.class, LogsCommand.class, NodeCommand.class,
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,

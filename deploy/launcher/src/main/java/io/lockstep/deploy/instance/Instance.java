@@ -36,8 +36,8 @@ public final class Instance
     private static final String MARKER = "instance.properties";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
-        "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "settings", "shm", "tmp",
-        "unfinished");
+        "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "sandbox", "settings", "shm",
+        "tmp", "unfinished");
 
     private final Path dir;
     private final String dirOption;
@@ -204,6 +204,12 @@ public final class Instance
     public Path lib()
     {
         return dir.resolve("lib");
+    }
+
+    /** The directory of the certificates and sockets that {@code run} gives a bot. */
+    public Path sandbox()
+    {
+        return dir.resolve("sandbox");
     }
 
     public Path data(final String process)
