@@ -143,9 +143,9 @@ public final class ApiErrors
     /** The request has an API key but no signature. */
     public static ApiException unsigned()
     {
-        return new ApiException(
-            401, -1102, "Mandatory parameter 'signature' was not sent, was empty/null, or malformed.",
-            "signature: this request must be signed", null);
+        final String message = mandatory("signature").getMessage();
+        return new ApiException(401, -1102, message, "signature: this request must be signed", null)
+            .forBinanceKeys(400, -1102, message);
     }
 
     public static ApiException badSignature()

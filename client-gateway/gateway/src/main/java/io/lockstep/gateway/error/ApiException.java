@@ -70,7 +70,12 @@ public final class ApiException extends RuntimeException
     /** Gives keys with Binance's rule another code and message. Other keys keep the released ones. */
     public ApiException forBinanceKeys(final int binanceCode, final String binanceMessage)
     {
-        binanceError = new ApiException(httpStatus, binanceCode, binanceMessage, detail, reject);
+        return forBinanceKeys(httpStatus, binanceCode, binanceMessage);
+    }
+
+    ApiException forBinanceKeys(final int binanceStatus, final int binanceCode, final String binanceMessage)
+    {
+        binanceError = new ApiException(binanceStatus, binanceCode, binanceMessage, detail, reject);
 
         return this;
     }

@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 final class CandleStream
 {
     private static final int MAX_COMPLETE = 1_000;
+    /** The first call comes up to a second after the subscription, and later if the gateway is busy. */
+    private static final long FIRST_CALL_DELAY_MS = 2_000;
 
     private final Instrument instrument;
     private final BookView book;
@@ -26,6 +28,8 @@ final class CandleStream
     private final long offsetMs;
     private final List<Topic> topics;
     private Candle last;
+    /** The watermark of the previous call; 0 before the first. */
+    private long previousMs;
 
     /** {@code offsetMs} is the UTC offset of the time zone to which the candles are aligned. */
     CandleStream(
@@ -50,15 +54,19 @@ final class CandleStream
         if (!Outbox.isWanted(topics))
         {
             last = null;
+            previousMs = completeMs;
             return;
         }
         final boolean isNew = Topic.takeNewReader(topics) || null == last;
         final long beginMs = interval.beginOf(completeMs, offsetMs);
-        if (null != last)
-        {
-            book.candles().oldest(interval, offsetMs, last.openTimeMs(), beginMs - 1, MAX_COMPLETE).candles()
-                .forEach((candle) -> publish(candle, true, nowNs, outbox));
-        }
+        // A candle may close before the stream has sent it as open. Its trades must be reported all the same.
+        final boolean isFirst = null == last;
+        final long fromMs = !isFirst ? last.openTimeMs() :
+            interval.beginOf(0 == previousMs ? completeMs - FIRST_CALL_DELAY_MS : previousMs, offsetMs);
+        previousMs = completeMs;
+        book.candles().oldest(interval, offsetMs, fromMs, beginMs - 1, MAX_COMPLETE).candles().stream()
+            .dropWhile((candle) -> isFirst && 0 == candle.count())
+            .forEach((candle) -> publish(candle, true, nowNs, outbox));
         // There is no open candle before a market's first trade.
         for (final Candle open : book.candles().newest(interval, offsetMs, beginMs, 1).candles())
         {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A key with Binance's rule gets Binance's own codes. All other requests keep the released ones. */
@@ -59,6 +60,8 @@ class BinanceErrorCodesTest
     {
         assertCode(-1131, http.signed("GET", "/api/v3/account", "recvWindow=60001", http.reader).body());
         assertCode(-1102, http.signed("GET", "/api/v3/account", "recvWindow=60001", http.alice).body());
+        assertEquals(401, http.send("GET", "/api/v3/account", "reader", null, null).statusCode());
+        assertEquals(400, http.send("GET", "/api/v3/account", "alice", null, null).statusCode());
     }
 
     @Test

@@ -246,6 +246,24 @@ class MarketStreamsTest
 
     /** A day begins at 16:00 UTC there. */
     @Test
+    void shouldTellACandleThatClosesBeforeTheStreamsFirstMessage()
+    {
+        final long secondMs = 1_700_000_040_000L;
+        script.at(secondMs - 30_000);
+        sellThree();
+        try (SocketClient candles = reader("btcusdt@kline_1s"))
+        {
+            script.at(secondMs + 900);
+            takeThree();
+            script.at(secondMs + 1_100);
+            sell(10, 5_000_500, 1);
+            passSecond();
+            final String closed = candles.next();
+            assertTrue(closed.contains("{\"t\":" + secondMs + ",") && closed.contains("\"n\":3,\"x\":true"), closed);
+        }
+    }
+
+    @Test
     void shouldBeginCandlesAsInTheOtherTimeZone()
     {
         final long middayMs = 1_700_049_600_000L;

@@ -73,6 +73,7 @@ public final class AccountResource
                 .field("brokered", false)
                 .field("requireSelfTradePrevention", false)
                 .field("preventSor", false)
+                .field("tradeGroupId", NO_ID)
                 .field("updateTime", call.time(account.updateTimeNs()))
                 .beginArray("permissions").value("SPOT").endArray()
                 .beginArray("balances");
