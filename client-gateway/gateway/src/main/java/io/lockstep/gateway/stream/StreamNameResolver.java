@@ -43,7 +43,7 @@ public final class StreamNameResolver
     /** Returns the API key that opened a listen key; null for any other name. */
     public ApiKey ownerOf(final String name)
     {
-        return listenKeys.ownerOf(name);
+        return isListenKey(name) ? listenKeys.ownerOf(name) : null;
     }
 
     /** Registers a listener for listen keys that are closed explicitly. It may be called on any thread. */

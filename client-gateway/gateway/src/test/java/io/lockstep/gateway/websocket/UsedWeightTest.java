@@ -85,6 +85,8 @@ class UsedWeightTest
                 answer = client.ask("session.status", Map.of());
             }
             while (answer.contains("\"status\":429"));
+            http.clockAheadMs += 300;
+            answer = client.ask("session.status", Map.of());
             final long untilMs = new ObjectMapper().readTree(answer).at("/error/data/retryAfter").asLong();
             assertTrue(answer.contains("IP banned until " + untilMs + '.'), answer);
         }
