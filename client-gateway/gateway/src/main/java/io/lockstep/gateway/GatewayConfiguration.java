@@ -115,6 +115,9 @@ public final class GatewayConfiguration
     private static final Setting<Path> API_KEYS_FILE = KEYS.addRequired("api.keys.file",
         Rule.path(), "API key file, readable by its owner only; the gateway adds the keys that it creates");
 
+    private static final Setting<String> TESTING = KEYS.add(
+        "testing", Rule.matching("true or false", Pattern.compile("true|false")), "false",
+        "lets an ADMIN key inject faults for an API key (bad days); never for an exchange with real money");
     private static final Setting<Path> MODEL_FILE = KEYS.addOptional("model.file", Rule.path(),
         "api.keys.file with .model at its end",
         "file that persists the read model, so that a restart need not replay all events");
@@ -251,6 +254,11 @@ public final class GatewayConfiguration
     List<Endpoint> watchedProcesses()
     {
         return null == values.get(WATCHED_PROCESSES) ? List.of() : values.get(WATCHED_PROCESSES);
+    }
+
+    boolean isTesting()
+    {
+        return Boolean.parseBoolean(values.get(TESTING));
     }
 
     int rehearsalOrders()

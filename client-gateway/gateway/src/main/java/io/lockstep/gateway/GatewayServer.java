@@ -4,6 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.admin.OperationsResource;
+import io.lockstep.gateway.badday.BadDayResource;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.http.HttpServer;
@@ -118,6 +119,7 @@ public final class GatewayServer implements AutoCloseable
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
             gate.addRoutes(new OperationsResource(
                 configuration.watchedProcesses(), metricsText, fileExecutor, epochMicros)::addTo);
+            addBadDays(configuration.isTesting(), agent, keys, gate);
             server = new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), configuration.eventLoops(),
                 configuration.connectionLimits(), gate, tls, webSockets);
@@ -135,6 +137,20 @@ public final class GatewayServer implements AutoCloseable
             historyExecutor.execute(storedHistory::isThere);
         }
         LOGGER.info("listening on {}:{} with {} API keys", configuration.httpHost(), server.port(), keys.size());
+    }
+
+    private void addBadDays(
+        final boolean isTesting, final ClusterAgent agent, final ApiKeyFile keys, final ApiRequestFilter gate)
+    {
+        if (isTesting)
+        {
+            LOGGER.warn("testing=true: an ADMIN key can inject faults; never use this with real money");
+            new BadDayResource(agent, keys, SystemEpochClock.INSTANCE).install(gate, webSockets);
+        }
+        else
+        {
+            gate.addRoutes(BadDayResource::addRejectingRoutes);
+        }
     }
 
     /** Runs before the read model starts to catch up, because the two would compete for the CPU. */

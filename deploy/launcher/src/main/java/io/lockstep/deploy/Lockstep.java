@@ -1,6 +1,7 @@
 package io.lockstep.deploy;
 
 import io.lockstep.deploy.command.BackupCommand;
+import io.lockstep.deploy.command.BadDayCommand;
 import io.lockstep.deploy.command.BenchCommand;
 import io.lockstep.deploy.command.ChaosCommand;
 import io.lockstep.deploy.command.CheckStoresCommand;
@@ -59,7 +60,8 @@ import picocli.CommandLine.Spec;
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
-        DrillCommand.class, HaltCommand.class})
+        DrillCommand.class, HaltCommand.class,
+        BadDayCommand.class})
 public final class Lockstep implements Runnable
 {
     @Spec

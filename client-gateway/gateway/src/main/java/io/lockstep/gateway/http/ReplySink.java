@@ -16,7 +16,7 @@ public interface ReplySink
         return null;
     }
 
-    /** Adds a response header. Called before {@link #send}. */
+    /** Adds a response header; an empty value removes it. Called before {@link #send}. */
     default void header(final String name, final String value)
     {
         // Not every protocol has headers.

@@ -310,7 +310,14 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         }
         for (int i = 0; i < headers.size(); i += 2)
         {
-            response.headers().set(headers.get(i), headers.get(i + 1));
+            if (headers.get(i + 1).isEmpty())
+            {
+                response.headers().remove(headers.get(i));
+            }
+            else
+            {
+                response.headers().set(headers.get(i), headers.get(i + 1));
+            }
         }
         if (405 == httpStatus)
         {

@@ -16,6 +16,7 @@ import io.lockstep.gateway.stream.Subscription;
 import io.lockstep.gateway.stream.Topic;
 import io.lockstep.gateway.websocket.ClientMessage.Value;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 
@@ -75,6 +76,12 @@ final class ApiConnection extends WebSocketConnection
         private Reply(final ClientMessage message)
         {
             this.message = message;
+        }
+
+        @Override
+        public Channel channel()
+        {
+            return context().channel();
         }
 
         @Override

@@ -14,7 +14,12 @@ final class ApiClient implements AutoCloseable
 
     ApiClient(final HttpFixture http, final String query)
     {
-        socket = new SocketClient(http.port(), "/ws-api/v3" + query);
+        this(http.port(), query);
+    }
+
+    ApiClient(final int port, final String query)
+    {
+        socket = new SocketClient(port, "/ws-api/v3" + query);
     }
 
     SocketClient socket()

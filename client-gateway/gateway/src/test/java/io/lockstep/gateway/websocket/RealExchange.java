@@ -44,6 +44,7 @@ final class RealExchange implements AutoCloseable
 
     final TestCluster cluster = TestCluster.launch(NODES);
     private final Path directory;
+    private final boolean isTesting;
     private final int tradingPort;
     private final int listeningPort;
     private final GatewayServer trading;
@@ -58,6 +59,13 @@ final class RealExchange implements AutoCloseable
 
     RealExchange(final Path directory, final int featureLevel) throws IOException
     {
+        this(directory, featureLevel, false);
+    }
+
+    /** @param isTesting whether the trading gateway allows bad days. The other one never does. */
+    RealExchange(final Path directory, final int featureLevel, final boolean isTesting) throws IOException
+    {
+        this.isTesting = isTesting;
         this.directory = directory;
         tradingPort = cluster.freePort();
         trading = launch("trading", tradingPort);
@@ -98,6 +106,10 @@ final class RealExchange implements AutoCloseable
         properties.setProperty("cluster.archives", cluster.archiveEndpoints());
         properties.setProperty("cluster.key.file", cluster.keyFile(TestPrincipals.GATEWAY).toString());
         properties.setProperty("api.keys.file", keys.toString());
+        if (isTesting && port == tradingPort)
+        {
+            properties.setProperty("testing", "true");
+        }
         return new GatewayServer(new GatewayConfiguration(properties));
     }
 
@@ -190,7 +202,7 @@ final class RealExchange implements AutoCloseable
         return send(listeningPort, "GET", "/api/v3/depth?symbol=BTCUSDT&limit=5000", null).body();
     }
 
-    private HttpResponse<String> signed(
+    HttpResponse<String> signed(
         final int port, final String method, final String path, final String query, final NewKey key)
     {
         return signed(port, method, path, query, key, System.currentTimeMillis());
@@ -203,7 +215,7 @@ final class RealExchange implements AutoCloseable
         return send(port, method, path + '?' + timed + "&signature=" + HttpFixture.sign(timed, key), key);
     }
 
-    private HttpResponse<String> send(
+    HttpResponse<String> send(
         final int port, final String method, final String pathAndQuery, final NewKey key)
     {
         final HttpRequest.Builder request = HttpRequest.newBuilder()

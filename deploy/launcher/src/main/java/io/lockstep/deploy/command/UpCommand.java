@@ -10,6 +10,7 @@ import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
+import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,6 +65,11 @@ public final class UpCommand implements Callable<Integer>
             "processor time. It does not change the profile. The setting persists across restarts.")
     private Boolean isLowLatency;
 
+    @Option(names = "--testing", arity = "0..1", paramLabel = "true|false",
+        description = "Allow the command bad-day, which injects faults for one API key. Never use it with real " +
+            "money. The setting persists across restarts.")
+    private Boolean isTesting;
+
     @Option(names = "--no-stores",
         description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
             "the first event.")
@@ -97,11 +103,27 @@ public final class UpCommand implements Callable<Integer>
         }
         return InstanceLock.whileHeld(instance, () ->
         {
+            final boolean changesTesting = changesTesting(instance, exchange);
             exchange.setUp(wanted(instance, exchange));
+            if (changesTesting)
+            {
+                instance.setForTesting(isTesting);
+            }
             final Set<String> names = names(instance);
             report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
             return 0;
         });
+    }
+
+    private boolean changesTesting(final Instance instance, final LocalExchange exchange)
+    {
+        final boolean isChange = null != isTesting && isTesting != instance.isForTesting();
+        if (isChange && instance.exists() && exchange.runningNames().contains(Instance.GATEWAY))
+        {
+            throw new CommandFailure("the exchange in " + instance.dir() + " is running with --testing=" + !isTesting +
+                "; first stop it with: " + instance.command("down"));
+        }
+        return isChange;
     }
 
     private InstanceSettings wanted(final Instance instance, final LocalExchange exchange)
@@ -168,6 +190,10 @@ public final class UpCommand implements Callable<Integer>
         {
             out.println("latency  " + new ExchangeParts(SourceTree.find(), instance)
                 .tuning(exchange.runningNames().contains(Instance.BRIDGE)).cost());
+        }
+        if (instance.isForTesting())
+        {
+            out.println("testing  faults can be injected: " + instance.command("bad-day start --key KEY"));
         }
         out.println("logs     " + instance.log(Instance.GATEWAY).getParent());
         out.println("next     " + instance.command("status") + "    stop: " + instance.command("down"));

@@ -34,10 +34,11 @@ public final class Instance
     public static final String NODE = "node";
 
     private static final String MARKER = "instance.properties";
+    private static final String TESTING_MARKER = "testing";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "sandbox", "settings", "shm",
-        "tmp", "unfinished");
+        TESTING_MARKER, "tmp", "unfinished");
 
     private final Path dir;
     private final String dirOption;
@@ -157,6 +158,29 @@ public final class Instance
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Whether the gateway allows bad days. It is no saved setting, so that no copy of those carries it along. */
+    public boolean isForTesting()
+    {
+        return Files.exists(dir.resolve(TESTING_MARKER));
+    }
+
+    /** Takes effect at the gateway's next start. */
+    public void setForTesting(final boolean isOn)
+    {
+        DirectoryTree.delete(dir.resolve(TESTING_MARKER));
+        if (isOn)
+        {
+            try
+            {
+                Files.createFile(dir.resolve(TESTING_MARKER));
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
         }
     }
 

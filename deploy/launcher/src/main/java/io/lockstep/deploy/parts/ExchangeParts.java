@@ -212,7 +212,8 @@ public final class ExchangeParts
                 config.toString());
         return spec(Instance.GATEWAY, command, LOOPBACK, settings.ports().gateway(), () ->
             TextFile.writeProperties(
-                config, renderGateway(instance, settings), instance.ownSettings(Instance.GATEWAY)));
+                config, renderGateway(instance, settings) + (instance.isForTesting() ? "testing=true\n" : ""),
+                instance.ownSettings(Instance.GATEWAY)));
     }
 
     public ProcessSpec market()

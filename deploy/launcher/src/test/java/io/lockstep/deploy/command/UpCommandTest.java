@@ -60,6 +60,19 @@ class UpCommandTest
     }
 
     @Test
+    void shouldBeForTestingOnlyFromTheOptionUntilItIsTakenBack()
+    {
+        final Instance instance = new Instance(dir);
+        up();
+        assertEquals(false, instance.isForTesting());
+        up("--testing");
+        up("--market");
+        assertEquals(true, instance.isForTesting());
+        up("--testing=false");
+        assertEquals(false, instance.isForTesting());
+    }
+
+    @Test
     void shouldGoOnWithTheMarketThatThereIs()
     {
         up("--market-seed", "7");
