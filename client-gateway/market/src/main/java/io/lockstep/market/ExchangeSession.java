@@ -11,9 +11,11 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
 import io.lockstep.tools.Reply;
+import io.lockstep.tools.ToolException;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
@@ -25,6 +27,9 @@ import java.util.function.ToLongFunction;
 final class ExchangeSession implements ExchangeListener, AutoCloseable
 {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    /** The normal responses to a cancel or an amendment of an order that has been filled. */
+    private static final Set<RejectCode> TOO_LATE =
+        Set.of(RejectCode.UNKNOWN_ORDER, RejectCode.ORDER_ALREADY_CLOSED, RejectCode.AMEND_NOT_SMALLER);
 
     private final BlockingClient blockingClient;
     private final ExchangeClient client;
@@ -35,6 +40,8 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
     private long lastEventSeq;
     private boolean isNextGapForeign;
     private long othersEventCount;
+    private long orderRejectCount;
+    private RejectCode lastOrderReject = RejectCode.NONE;
     private volatile long orderCount;
     private volatile long rejectCount;
     private volatile RejectCode lastReject = RejectCode.NONE;
@@ -78,6 +85,16 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
     RejectCode ask(final ToLongFunction<ExchangeClient> command)
     {
         return blockingClient.send(command).rejectCode();
+    }
+
+    /** Cancels the maker's quotes in all books. */
+    void cancelQuotes()
+    {
+        final RejectCode code = ask((exchange) -> exchange.massCancel(MarketAccounts.MAKER, 0, null));
+        if (RejectCode.NONE != code)
+        {
+            throw new ToolException("mass cancel of the quotes rejected: " + code);
+        }
     }
 
     /** The event sequence number in the latest result of a blocking command. */
@@ -199,6 +216,17 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
         return lastReject;
     }
 
+    /** Unlike {@link #rejectCount()}, it omits cancels and amendments that came after a fill. */
+    long orderRejectCount()
+    {
+        return orderRejectCount;
+    }
+
+    RejectCode lastOrderReject()
+    {
+        return lastOrderReject;
+    }
+
     @Override
     public void onExecutionReport(final ExecutionReportDecoder report)
     {
@@ -222,6 +250,11 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
             onEventSeq(result.eventSeq(), true);
             rejectCount++;
             lastReject = result.code();
+            if (!TOO_LATE.contains(lastReject))
+            {
+                orderRejectCount++;
+                lastOrderReject = lastReject;
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
  * The trading rules of one market, and the size of its quotes. Immutable. An instrument's rules cannot change after
  * creation, so the values in {@link #ALL} must not change either.
  *
+ * @param instrumentId {@link Coin#ANY_ID} for the next free one.
  * @param priceScale decimals of a price.
  * @param quantityScale decimals of a quantity.
  * @param tickSize price step, as a mantissa.
@@ -37,7 +38,7 @@ record Market(
         new Market(3, Coin.SOL, Coin.USDT, 2, 3, 1, 1, 10_000_000, 90_000_000, 500_000_000, 12_000),
         new Market(4, Coin.ETH, Coin.BTC, 5, 3, 1, 1, 100_000_000, 9_000_000, 10_000, 12_000));
 
-    private static final long MAX_NOTIONAL = 900_000_000_000_000L;
+    static final long MAX_NOTIONAL = 900_000_000_000_000L;
     private static final int MAX_OPEN_ORDERS = 200;
     private static final int FEE_PPM = 1_000;
 

@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -106,24 +107,16 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     {
         try
         {
-            waitingFor = "the gateway at " + configuration.gatewayUrl();
-            final Map<String, Double> lastPrices = untilAnswered(gateway::lastPrices);
-            waitingFor = "a session with the exchange at " + configuration.ingress();
-            final MarketProvisioner setup = new MarketProvisioner(session, this::catalogue);
-            markets = setup.createMarkets(lastPrices.keySet());
-            waitingFor = "accounts and money";
-            setup.createAccounts();
+            final MarketProvisioner setup = provision(Market.ALL);
             final long run = setup.topUpHouse();
-            waitingFor = "API keys of the gateway";
-            untilAnswered(this::createKeys);
-            waitingFor = "the first quotes";
+            final Map<String, Double> lastPrices = untilAnswered(gateway::lastPrices);
             final OrderFlowGenerator flow =
                 new OrderFlowGenerator(configuration.seed(), run, markets, dollars(lastPrices));
             trading = new TradingLoop(session, setup, flow, new StepThrottle(QUIET_STEP_NS, ACTIVE_STEP_NS));
             trading.begin();
             trading.open(
                 markets.stream().filter((market) -> 0 == lastPrices.getOrDefault(market.httpSymbol(), 0.0)).toList());
-            waitingFor = null;
+            markReady();
             LOGGER.info("trading {} with seed {}, run {}",
                 markets.stream().map(Market::httpSymbol).toList(), configuration.seed(), run);
             trading.run(Long.MAX_VALUE);
@@ -132,6 +125,38 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         {
             LOGGER.info("market is stopping");
         }
+    }
+
+    /** Waits for the exchange, and creates the missing markets, accounts and API keys. */
+    MarketProvisioner provision(final List<Market> wanted)
+    {
+        waitingFor = "the gateway at " + configuration.gatewayUrl();
+        final Set<String> listed = untilAnswered(gateway::lastPrices).keySet();
+        waitingFor = "a session with the exchange at " + configuration.ingress();
+        final MarketProvisioner setup = new MarketProvisioner(session, this::catalogue);
+        markets = setup.createMarkets(wanted, listed);
+        waitingFor = "accounts and money";
+        setup.createAccounts();
+        waitingFor = "API keys of the gateway";
+        untilAnswered(this::createKeys);
+        waitingFor = "the first quotes";
+        return setup;
+    }
+
+    /** The markets that {@link #provision} found or created, with the exchange's rules. */
+    List<Market> markets()
+    {
+        return markets;
+    }
+
+    ExchangeSession session()
+    {
+        return session;
+    }
+
+    void markReady()
+    {
+        waitingFor = null;
     }
 
     /** A gateway request that is retried after an {@link IOException}. */
@@ -161,7 +186,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
 
     private ReferenceDataReader catalogue()
     {
-        LOGGER.info("an asset or instrument name or id is taken; replaying the events to read the reference data");
+        LOGGER.info("replaying the events to read the reference data");
         return ReferenceDataReader.read(
             new EventTail.Context()
                 .archives(configuration.archives())
@@ -174,7 +199,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     /** Returns each coin's last traded price in its USDT market. Coins without a trade are omitted. */
     private static Map<Coin, Double> dollars(final Map<String, Double> lastPrices)
     {
-        final Map<Coin, Double> dollars = new EnumMap<>(Coin.class);
+        final Map<Coin, Double> dollars = new HashMap<>();
         for (final Market market : Market.ALL)
         {
             final double price = lastPrices.getOrDefault(market.httpSymbol(), 0.0);
@@ -228,7 +253,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         cancellingSinceNs = System.nanoTime();
         try
         {
-            trading.cancelQuotes();
+            session.cancelQuotes();
         }
         catch (final ExchangeSession.StoppedException | ToolException ex)
         {

@@ -10,11 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Creates the assets, markets, accounts and funds that the live market lacks. Existing ones stay unchanged, and a
@@ -29,12 +32,11 @@ final class MarketProvisioner
     private final ExchangeSession session;
     private final MarketSetup setup;
     private final Supplier<ReferenceDataReader> catalogueReader;
-    private final Map<Coin, Asset> assets = new EnumMap<>(Coin.class);
+    private final Map<Coin, Asset> assets = new LinkedHashMap<>();
+    private final Set<Integer> usedIds = new HashSet<>();
     private ReferenceDataReader catalogue;
 
-    /**
-     * @param catalogueReader reads the existing reference data. It is called at most once, and never on a new exchange.
-     */
+    /** @param catalogueReader reads the existing reference data. It is called at most once, and only if needed. */
     MarketProvisioner(final ExchangeSession session, final Supplier<ReferenceDataReader> catalogueReader)
     {
         this.session = session;
@@ -48,11 +50,14 @@ final class MarketProvisioner
      * @param listed symbols that the gateway already lists.
      * @throws ToolException if no market can be traded.
      */
-    List<Market> createMarkets(final Set<String> listed)
+    List<Market> createMarkets(final List<Market> all, final Set<String> listed)
     {
-        Coin.ALL.forEach((coin) -> assets.put(coin, create(coin)));
+        Stream.concat(Coin.ALL.stream(), all.stream().flatMap((market) -> Stream.of(market.base(), market.quote())))
+            .forEach((coin) -> assets.computeIfAbsent(coin, this::create));
         final List<Market> markets = new ArrayList<>();
-        for (final Market wanted : Market.ALL)
+        // Fixed ids come first, so that the next free id is not one of them.
+        for (final Market wanted :
+            all.stream().sorted(Comparator.comparing((market) -> Coin.ANY_ID == market.instrumentId())).toList())
         {
             final Market market = create(wanted, listed.contains(wanted.httpSymbol()));
             if (null == market)
@@ -61,6 +66,7 @@ final class MarketProvisioner
             }
             else
             {
+                usedIds.add(market.instrumentId());
                 markets.add(market);
             }
         }
@@ -71,9 +77,15 @@ final class MarketProvisioner
         return markets;
     }
 
+    /** Returns the asset of a coin that {@link #createMarkets} has seen. */
+    Asset asset(final Coin coin)
+    {
+        return assets.get(coin);
+    }
+
     private Asset create(final Coin coin)
     {
-        if (isCreated(coin.asset()))
+        if (Coin.ANY_ID != coin.assetId() && isCreated(coin.asset()))
         {
             return coin.asset();
         }
@@ -82,7 +94,7 @@ final class MarketProvisioner
         {
             return found;
         }
-        final Asset other = new Asset(coin, catalogue().nextAssetId(), Asset.SCALE);
+        final Asset other = new Asset(coin, catalogue().nextAssetId(), coin.scale());
         if (isCreated(other))
         {
             return other;
@@ -99,7 +111,8 @@ final class MarketProvisioner
     {
         final int baseAssetId = assets.get(wanted.base()).assetId();
         final int quoteAssetId = assets.get(wanted.quote()).assetId();
-        if (!(isListed && isSpeltOtherwise(wanted, baseAssetId, quoteAssetId)) &&
+        if (Coin.ANY_ID != wanted.instrumentId() &&
+            !(isListed && isSpeltOtherwise(wanted, baseAssetId, quoteAssetId)) &&
             isCreated(wanted, baseAssetId, quoteAssetId))
         {
             return wanted;
@@ -108,7 +121,13 @@ final class MarketProvisioner
         {
             return catalogue().market(wanted, baseAssetId, quoteAssetId);
         }
-        final Market other = wanted.withId(catalogue().nextInstrumentId());
+        // The catalogue lacks the markets that were created after it was read.
+        Market other;
+        do
+        {
+            other = wanted.withId(catalogue().nextInstrumentId());
+        }
+        while (usedIds.contains(other.instrumentId()));
         return isCreated(other, baseAssetId, quoteAssetId) ? other : null;
     }
 

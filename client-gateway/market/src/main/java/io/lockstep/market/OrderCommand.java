@@ -7,10 +7,10 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 /**
- * A new order or a cancel of a house account. Immutable.
+ * A new order, an amendment or a cancel of a house account. Immutable.
  *
- * @param side null for a cancel.
- * @param price limit price as a mantissa; 0 for a cancel.
+ * @param side null unless it is a new order.
+ * @param price limit price as a mantissa; 0 unless it is a new order.
  * @param quantity as a mantissa; 0 for a cancel.
  */
 record OrderCommand(
@@ -22,6 +22,8 @@ record OrderCommand(
         QUOTE,
         /** An IOC limit order. */
         TAKE,
+        /** Reduces an order's quantity. */
+        AMEND,
         CANCEL
     }
 
@@ -31,6 +33,10 @@ record OrderCommand(
         if (Action.CANCEL == action)
         {
             return client.cancelOrder(accountId, instrumentId, ExchangeClient.NULL_ID, clientOrderId);
+        }
+        if (Action.AMEND == action)
+        {
+            return client.amendOrderQuantity(accountId, instrumentId, ExchangeClient.NULL_ID, clientOrderId, quantity);
         }
         return client.newOrder(new OrderRequest()
             .accountId(accountId)

@@ -1,6 +1,6 @@
 package io.lockstep.market;
 
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -23,7 +23,7 @@ final class PriceRandomWalk
 
     private final SeededRandom random;
     /** Natural logarithm of each price divided by its start price. */
-    private final Map<Coin, Double> distances = new EnumMap<>(Coin.class);
+    private final Map<Coin, Double> distances = new HashMap<>();
     private double logVolatility;
 
     /** @param dollars current price of each coin; a missing coin begins at its start price. */

@@ -11,13 +11,13 @@ import java.util.Map;
 
 /**
  * The assets and instruments of an exchange, rebuilt by replaying its events. Replay is slow on a long history, so it
- * happens only when one of the market's names or ids is already taken. Single-threaded.
+ * happens only when a name or an id is taken, or a free id is needed. Single-threaded.
  */
 final class ReferenceDataReader
 {
     private static final int FRAGMENT_LIMIT = 1_000;
 
-    private final Map<String, Asset> assets = new HashMap<>();
+    private final Map<String, KnownAsset> assets = new HashMap<>();
     private final Map<String, Instrument> instruments = new HashMap<>();
     private final EventView view = new EventView();
     private int lastAssetId;
@@ -27,8 +27,13 @@ final class ReferenceDataReader
     {
     }
 
-    /** An existing instrument with the ids of its two assets. */
-    private record Instrument(Market market, int baseAssetId, int quoteAssetId)
+    private record KnownAsset(int assetId, int scale)
+    {
+    }
+
+    private record Instrument(
+        int instrumentId, int baseAssetId, int quoteAssetId, int priceScale, int quantityScale, long tickSize,
+        long lotSize, long maxPrice, long maxQuantity, long minNotional)
     {
     }
 
@@ -62,39 +67,25 @@ final class ReferenceDataReader
         {
             final AssetCreatedDecoder asset = view.asset();
             lastAssetId = Math.max(lastAssetId, asset.assetId());
-            for (final Coin coin : Coin.ALL)
-            {
-                if (coin.name().equals(asset.code()))
-                {
-                    assets.put(coin.name(), new Asset(coin, asset.assetId(), asset.scale()));
-                }
-            }
+            assets.put(asset.code(), new KnownAsset(asset.assetId(), asset.scale()));
         }
         else if (InstrumentCreatedDecoder.TEMPLATE_ID == view.templateId())
         {
             final InstrumentCreatedDecoder instrument = view.instrument();
             lastInstrumentId = Math.max(lastInstrumentId, instrument.instrumentId());
-            for (final Market market : Market.ALL)
-            {
-                // The Binance API drops the underscore, and resolves a symbol to the instrument created first.
-                if (market.httpSymbol().equals(instrument.symbol().replace("_", "")))
-                {
-                    instruments.putIfAbsent(market.httpSymbol(), new Instrument(
-                        new Market(
-                            instrument.instrumentId(), market.base(), market.quote(), instrument.priceScale(),
-                            instrument.quantityScale(), instrument.tickSize(), instrument.lotSize(),
-                            instrument.maxPrice(), instrument.maxQuantity(), instrument.minNotional(),
-                            market.quoteDollars()),
-                        instrument.baseAssetId(), instrument.quoteAssetId()));
-                }
-            }
+            // The Binance API drops the underscore, and resolves a symbol to the instrument created first.
+            instruments.putIfAbsent(instrument.symbol().replace("_", ""), new Instrument(
+                instrument.instrumentId(), instrument.baseAssetId(), instrument.quoteAssetId(), instrument.priceScale(),
+                instrument.quantityScale(), instrument.tickSize(), instrument.lotSize(), instrument.maxPrice(),
+                instrument.maxQuantity(), instrument.minNotional()));
         }
     }
 
     /** Returns the asset whose code is the coin's name, or null. */
     Asset asset(final Coin coin)
     {
-        return assets.get(coin.name());
+        final KnownAsset found = assets.get(coin.name());
+        return null == found ? null : new Asset(coin, found.assetId(), found.scale());
     }
 
     /**
@@ -104,8 +95,14 @@ final class ReferenceDataReader
     Market market(final Market wanted, final int baseAssetId, final int quoteAssetId)
     {
         final Instrument found = instruments.get(wanted.httpSymbol());
-        return null != found && found.baseAssetId() == baseAssetId && found.quoteAssetId() == quoteAssetId ?
-            found.market() : null;
+        if (null == found || found.baseAssetId() != baseAssetId || found.quoteAssetId() != quoteAssetId)
+        {
+            return null;
+        }
+        return new Market(
+            found.instrumentId(), wanted.base(), wanted.quote(), found.priceScale(), found.quantityScale(),
+            found.tickSize(), found.lotSize(), found.maxPrice(), found.maxQuantity(), found.minNotional(),
+            wanted.quoteDollars());
     }
 
     /** Returns true if an instrument has this symbol, regardless of its assets. */

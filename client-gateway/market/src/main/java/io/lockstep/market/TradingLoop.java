@@ -1,8 +1,5 @@
 package io.lockstep.market;
 
-import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.tools.ToolException;
-
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -40,7 +37,7 @@ final class TradingLoop
     /** Cancels the maker's resting quotes, quotes all books again, and waits for the responses. */
     void begin()
     {
-        cancelQuotes();
+        session.cancelQuotes();
         flow.quoteAll(unsent::add);
         flush();
     }
@@ -102,16 +99,6 @@ final class TradingLoop
         while (!unsent.isEmpty() && session.offer(unsent.peek()))
         {
             unsent.remove();
-        }
-    }
-
-    /** Cancels the maker's quotes in all books. */
-    void cancelQuotes()
-    {
-        final RejectCode code = session.ask((exchange) -> exchange.massCancel(MarketAccounts.MAKER, 0, null));
-        if (RejectCode.NONE != code)
-        {
-            throw new ToolException("mass cancel of the quotes rejected: " + code);
         }
     }
 }

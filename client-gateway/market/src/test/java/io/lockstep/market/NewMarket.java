@@ -25,7 +25,7 @@ final class NewMarket implements AutoCloseable
         {
             throw new AssertionError("a new exchange has no past to read");
         });
-        final List<Market> markets = setup.createMarkets(Set.of());
+        final List<Market> markets = setup.createMarkets(Market.ALL, Set.of());
         setup.createAccounts();
         final OrderFlowGenerator flow = new OrderFlowGenerator(seed, setup.topUpHouse(), markets, Map.of());
         trading = new TradingLoop(session, setup, flow, new StepThrottle(0, 0));

@@ -9,6 +9,7 @@ import io.lockstep.tools.ApiKey;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -66,7 +67,8 @@ final class TestMarket implements AutoCloseable
         gateway.close();
     }
 
-    void start() throws IOException
+    /** Writes the live market's settings, and returns their file. */
+    Path configurationFile() throws IOException
     {
         final Properties properties = new Properties();
         properties.setProperty("http.port", "0");
@@ -76,7 +78,17 @@ final class TestMarket implements AutoCloseable
         properties.setProperty("gateway.url", gatewayUrl.toString());
         properties.setProperty("admin.key.file", dir.resolve("admin.key").toString());
         properties.setProperty("keys.dir", dir.resolve("keys").toString());
-        maker = new MarketMaker(MarketConfiguration.of(properties));
+        final Path file = dir.resolve("market.properties");
+        try (Writer writer = Files.newBufferedWriter(file))
+        {
+            properties.store(writer, null);
+        }
+        return file;
+    }
+
+    void start() throws IOException
+    {
+        maker = new MarketMaker(MarketConfiguration.load(configurationFile()));
         thread = new Thread(maker::run, "market");
         thread.start();
         awaitReady();

@@ -15,6 +15,7 @@ import io.lockstep.deploy.command.KeysCommand;
 import io.lockstep.deploy.command.LoadCommand;
 import io.lockstep.deploy.command.LogsCommand;
 import io.lockstep.deploy.command.NodeCommand;
+import io.lockstep.deploy.command.PlayCommand;
 import io.lockstep.deploy.command.ProveBalanceCommand;
 import io.lockstep.deploy.command.ProveLiabilitiesCommand;
 import io.lockstep.deploy.command.ReplayCommand;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
         UpCommand.class, StatusCommand.class, DemoCommand.class, DownCommand.class, CqlCommand.class,
         TopicCommand.class, VerifyCommand.class, CheckStoresCommand.class, RunCommand.class,
-        LoadCommand.class, LogsCommand.class, NodeCommand.class,
+        LoadCommand.class, PlayCommand.class, LogsCommand.class, NodeCommand.class,
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,

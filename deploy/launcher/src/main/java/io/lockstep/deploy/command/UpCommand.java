@@ -38,7 +38,7 @@ import java.util.concurrent.Callable;
             "processes. Ctrl-C stops the processes started so far."})
 public final class UpCommand implements Callable<Integer>
 {
-    private static final long DEFAULT_SEED = 1;
+    static final long DEFAULT_SEED = 1;
 
     @Spec
     private CommandSpec spec;

@@ -219,15 +219,25 @@ public final class ExchangeParts
     public ProcessSpec market()
     {
         final InstanceSettings settings = instance.settings();
-        final Path config = instance.config("market.properties");
         final List<String> command = java(Instance.MARKET)
             .options("-Xms64m", "-Xmx128m")
             .quickCompiler()
             .classesFrom(archives, Instance.MARKET, true)
-            .main(classpath("client-gateway/market"), "io.lockstep.market.LiveMarket", config.toString());
-        return spec(Instance.MARKET, command, LOOPBACK, settings.ports().market(), () ->
-            TextFile.writeProperties(
-                config, renderMarket(instance, settings), instance.ownSettings(Instance.MARKET)));
+            .main(classpath("client-gateway/market"), "io.lockstep.market.LiveMarket", marketConfig().toString());
+        return spec(Instance.MARKET, command, LOOPBACK, settings.ports().market(), this::writeMarketConfig);
+    }
+
+    /** Writes the configuration of the market simulator, which a replay of files shares, and returns its path. */
+    public Path writeMarketConfig()
+    {
+        TextFile.writeProperties(
+            marketConfig(), renderMarket(instance, instance.settings()), instance.ownSettings(Instance.MARKET));
+        return marketConfig();
+    }
+
+    private Path marketConfig()
+    {
+        return instance.config("market.properties");
     }
 
     private ProcessSpec spec(

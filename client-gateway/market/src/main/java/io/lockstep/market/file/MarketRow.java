@@ -1,0 +1,52 @@
+package io.lockstep.market.file;
+
+import io.lockstep.tools.ToolException;
+
+import java.math.BigDecimal;
+import java.util.List;
+
+/**
+ * A candle or a trade of a file. A trade's four prices are equal. Numbers have no trailing zeros.
+ *
+ * @param timeUs epoch time of the trade, or of the candle's open.
+ * @param lengthUs of a candle; 0 for a trade, or if it is not known yet.
+ * @param takerBuyQuantity null if the file does not name the taker's side.
+ */
+public record MarketRow(
+    String fileName,
+    long line,
+    Symbol symbol,
+    long timeUs,
+    long lengthUs,
+    BigDecimal open,
+    BigDecimal high,
+    BigDecimal low,
+    BigDecimal close,
+    BigDecimal quantity,
+    BigDecimal takerBuyQuantity)
+{
+    /** The prices that trades must reach, in the likelier order: a rising candle has its low first. */
+    public List<BigDecimal> turningPoints()
+    {
+        if (high.equals(low))
+        {
+            return List.of(open);
+        }
+        final boolean isRising = close.compareTo(open) >= 0;
+        final BigDecimal first = isRising ? low : high;
+        final BigDecimal second = isRising ? high : low;
+        return List.of(open, first, second, close).subList(open.equals(first) ? 1 : 0, close.equals(second) ? 3 : 4);
+    }
+
+    /** Returns an exception that names this row's file and line. */
+    public ToolException failure(final String cause)
+    {
+        return TextSource.failure(fileName, line, cause);
+    }
+
+    MarketRow withLength(final long otherLengthUs)
+    {
+        return new MarketRow(
+            fileName, line, symbol, timeUs, otherLengthUs, open, high, low, close, quantity, takerBuyQuantity);
+    }
+}
