@@ -464,7 +464,7 @@ class CqlHistoryStoreTest
                 assertFalse(expected.isEmpty());
                 assertEquals(expected, new EvictedCandlePage(
                     interval, 0, startMs, interval.beginOf(endMs, 0), 50, partMs, (endMs / partMs + 1) * partMs,
-                    List.of(), 0).complete(history, 1, MODEL.chainId(), MODEL.book(1).lastTradeId()));
+                    List.of(), 0, null).complete(history, 1, MODEL.chainId(), MODEL.book(1).lastTradeId()));
             }
         }
     }

@@ -134,7 +134,7 @@ public final class Candles
         {
             return new CandlePage(candles, series.keptFromMs(), new EvictedCandlePage(
                 interval, offsetMs, beginMs, lastBeginMs, limit, series.lengthMs(), series.keptFromMs(),
-                series.kept(interval, offsetMs, limit), series.tradeIdAfterEvicted()));
+                series.kept(interval, offsetMs, limit), series.tradeIdAfterEvicted(), past));
         }
         int index = series.indexOf(beginMs);
         long price = hasPast && beginMs <= firstTradeMs ? past.lastPrice() : series.priceBefore(index);

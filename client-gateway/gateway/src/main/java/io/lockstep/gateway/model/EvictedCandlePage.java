@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  * @param keptFromMs the epoch time from which the model's candles are complete; a multiple of {@code partMs}.
  * @param kept the model's candles from that time on that have trades. The first may be the end of a candle only.
  * @param tradeId the store must have the trades up to this one; 0 for the market's last trade.
+ * @param past null unless the market has one.
  */
 public record EvictedCandlePage(
     CandleInterval interval,
@@ -28,7 +29,8 @@ public record EvictedCandlePage(
     long partMs,
     long keptFromMs,
     List<Candle> kept,
-    long tradeId)
+    long tradeId,
+    SyntheticPast past)
 {
     /** Returns the candles, oldest first. It blocks. */
     public List<Candle> complete(
@@ -38,7 +40,7 @@ public record EvictedCandlePage(
         final List<TradeView> before = firstBeginMs <= 0 ? List.of() :
             store.marketTrades(query(instrumentId, 0, firstBeginMs, false, 1), chainId, neededId);
         long beginMs = firstBeginMs;
-        if (before.isEmpty())
+        if (before.isEmpty() && null == past)
         {
             final List<TradeView> first =
                 store.marketTrades(query(instrumentId, 0, keptFromMs, true, 1), chainId, neededId);
@@ -58,12 +60,17 @@ public record EvictedCandlePage(
         kept.forEach(merger);
 
         final List<Candle> candles = new ArrayList<>();
-        long price = before.isEmpty() ? 0 : before.get(0).price();
+        final long firstPrice = null == past ? 0 : past.lastPrice();
+        long price = before.isEmpty() ? firstPrice : before.get(0).price();
         for (long openMs = beginMs; openMs < endMs; openMs = interval.shift(openMs, 1, offsetMs))
         {
             final Candle candle = traded.getOrDefault(openMs, empty(openMs, price));
             candles.add(candle);
             price = candle.closePrice();
+        }
+        if (null != past)
+        {
+            past.addTo(candles);
         }
         return candles;
     }

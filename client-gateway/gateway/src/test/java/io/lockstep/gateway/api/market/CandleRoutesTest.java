@@ -156,6 +156,23 @@ class CandleRoutesTest
         assertEquals(expected, queries.stream().map((query) -> http.get(path + query).body()).toList());
     }
 
+    @Test
+    void shouldJoinThePastToCandlesFromTheStore()
+    {
+        http.cluster.model.enableSyntheticPast(1);
+        final String path = "/api/v3/klines?symbol=BTCUSDT&interval=1s&limit=20&startTime=" + (MIDNIGHT_MS - 10_000);
+        String expected = null;
+        for (int i = 0; i <= 2_001; i++)
+        {
+            trade(MIDNIGHT_MS + 5_000 + i * 1_000L, 5_000_000 + i % 7, Side.BUY);
+            expected = 100 == i ? http.get(path).body() : expected;
+        }
+        assertError(400, -1127, http.get(path));
+
+        http.store = http.everything();
+        assertEquals(expected, http.get(path).body());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "symbol=BTCUSDT, -1102", "interval=1m, -1102", "symbol=BTCUSDT&interval=1D, -1120",
