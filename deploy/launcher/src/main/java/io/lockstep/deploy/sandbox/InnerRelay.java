@@ -11,7 +11,6 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 /** The process inside the namespaces. It terminates TLS, and passes each connection to the {@link OuterRelay}. */
@@ -60,22 +59,37 @@ final class InnerRelay
             client.setTcpNoDelay(true);
             if (client instanceof SSLSocket tls)
             {
-                tls.startHandshake();
+                shakeHands(tls);
             }
             try (SocketChannel unix = SocketChannel.open(outside))
             {
                 Relays.splice(client, unix);
             }
         }
+        catch (final IOException ignored)
+        {
+            // The bot sees a closed connection.
+        }
+    }
+
+    /**
+     * Warns of the first failure, because many bots retry without a word. A client that rejects the certificate may
+     * send an alert, close or reset, so the kinds of failure cannot be told apart.
+     */
+    private static void shakeHands(final SSLSocket client) throws IOException
+    {
+        try
+        {
+            client.startHandshake();
+        }
         catch (final IOException ex)
         {
-            // Many bots retry without a word, so the user would never learn why nothing happens.
-            if (ex instanceof SSLException && String.valueOf(ex.getMessage()).contains("fatal alert") &&
-                !HAS_WARNED.getAndSet(true))
+            if (!HAS_WARNED.getAndSet(true))
             {
-                System.err.println("lockstep: the command ended a TLS handshake (" + ex.getMessage() +
-                    "); if it has its own list of CAs, add the file that $SSL_CERT_FILE names");
+                System.err.println("lockstep: a TLS handshake with the command failed (" + ex.getMessage() +
+                    "). If it has its own list of CAs, add the file that $SSL_CERT_FILE names.");
             }
+            throw ex;
         }
     }
 }

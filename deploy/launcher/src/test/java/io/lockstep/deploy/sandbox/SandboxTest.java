@@ -117,6 +117,7 @@ class SandboxTest
                 print(r.urlopen("https://api1.binance.com", context=context).read().decode(), end="")'
             node -e 'require("https").get("https://api2.binance.com", (response) => response.pipe(process.stdout))'
             "$1" -XX:TieredStopAtLevel=1 Get.java https://api4.binance.com""", JavaHomes.ours().toString());
+        builder.environment().keySet().removeIf((name) -> name.contains("CERT"));
         builder.environment().put("HOME", System.getProperty("user.home"));
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Dhttps.proxyHost=127.0.0.1 -Dhttps.proxyPort=1");
 
@@ -125,6 +126,25 @@ class SandboxTest
         assertEquals("api1.binance.com\n".repeat(3) + "api2.binance.com\napi4.binance.com\n", result.out(),
             result.err());
         assertEquals("public CAs", Files.readString(bundle));
+    }
+
+    @Test
+    void shouldTellWhenTheCommandTrustsAnotherCa() throws Exception
+    {
+        final Path folder = Files.createDirectory(fixture.root.resolve("another"));
+        final Path ca = Files.writeString(folder.resolve("ca.pem"),
+            ServerIdentity.readOrIssue(folder.resolve("server.p12"), List.of("localhost")).caPem());
+        final Process bot = shell(CALLER, """
+            curl -s --cacert "$1" --capath /nonexistent https://api.binance.com
+            timeout 30 head -n 1""", ca.toString()).start();
+        try (BufferedReader err = bot.errorReader())
+        {
+            assertTrue(err.lines().anyMatch((line) -> line.contains("add the file that $SSL_CERT_FILE names")));
+        }
+        finally
+        {
+            bot.destroyForcibly();
+        }
     }
 
     @Test
@@ -176,11 +196,12 @@ class SandboxTest
     void shouldLeaveNoProcessAndNoSocketEvenAfterSigkill(final User user) throws Exception
     {
         final Process bot = shell(user, """
-            setsid --fork sh -c 'echo $$; exec tail -f /dev/null "$0"' "$1" 2> /dev/null
+            setsid --fork sh -c 'echo $$; exec tail -f /dev/null "$0" > /dev/null' "$1" 2> /dev/null
             read -r line""", fixture.root + "/daemon").start();
+        final ProcessHandle daemon;
         try (BufferedReader out = bot.inputReader())
         {
-            assertTrue(ProcessHandle.of(Long.parseLong(out.readLine())).isPresent());
+            daemon = ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
             assertTrue(processes().size() >= 4, "the bot, its daemon and two relays: " + processes());
             assertFalse(sockets(user).isEmpty());
         }
@@ -190,7 +211,10 @@ class SandboxTest
         }
 
         assertEquals(128 + 9, bot.waitFor());
-        assertTrue(Await.until(30_000, () -> processes().isEmpty()), () -> processes().toString());
+        Await.until(30_000, () -> processes().isEmpty());
+        final List<String> left = processes();
+        daemon.destroyForcibly();
+        assertEquals(List.of(), left);
         assertEquals(List.of(), sockets(user));
     }
 
