@@ -5,13 +5,14 @@ import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/** Validates and applies administrative commands: account updates, fee rates and order rate limits. */
+/** Validates and applies administrative commands: account updates, fee rates and limits on orders. */
 final class AdminCommandHandler
 {
     private static final RequestId NO_REQUEST_ID = new RequestId();
@@ -134,6 +135,27 @@ final class AdminCommandHandler
             rates.set(account, perTenSeconds, perDay);
         }
         events.onOrderRatesChanged(accountId, perTenSeconds, perDay);
+        return outcome;
+    }
+
+    CommandOutcome setOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        final boolean isExchangeWide = OrderCountLimiter.EXCHANGE_WIDE == instrumentId;
+        final RejectCode code = !isExchangeWide && null == state.referenceData.instrument(instrumentId) ?
+            RejectCode.UNKNOWN_INSTRUMENT :
+            limits.isValid(isExchangeWide) ? RejectCode.NONE : RejectCode.INVALID_REFERENCE_DATA;
+        if (RejectCode.NONE != code)
+        {
+            events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
+            return outcome.reject(code);
+        }
+        if (limits.equals(state.orderCounts.limits(instrumentId)))
+        {
+            return outcome.duplicate();
+        }
+
+        state.orderCounts.set(instrumentId, limits);
+        events.onOrderLimitsChanged(instrumentId, limits);
         return outcome;
     }
 

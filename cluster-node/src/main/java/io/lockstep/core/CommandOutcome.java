@@ -123,8 +123,8 @@ public final class CommandOutcome
     }
 
     /**
-     * Returns the number of orders that a bulk cancel closed. For an order rejected by a rate limit, returns that
-     * limit.
+     * Returns the number of orders that a bulk cancel closed. For an order rejected by a rate or count limit, returns
+     * that limit.
      */
     public int affectedOrders()
     {

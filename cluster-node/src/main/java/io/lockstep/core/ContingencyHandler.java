@@ -4,7 +4,6 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
-import io.lockstep.core.ubs.BalanceLeg;
 
 /**
  * Applies the OCO and OTO rules: when one order of a list fills, triggers or closes, this class expires or activates
@@ -14,15 +13,12 @@ final class ContingencyHandler
 {
     private final ExchangeState state;
     private final MatchingEngine engine;
-    private final ExchangeEvents events;
-    private final BalanceLeg leg = new BalanceLeg();
     private final Order other;
 
-    ContingencyHandler(final ExchangeState state, final MatchingEngine engine, final ExchangeEvents events)
+    ContingencyHandler(final ExchangeState state, final MatchingEngine engine)
     {
         this.state = state;
         this.engine = engine;
-        this.events = events;
         other = state.memory.newView();
     }
 
@@ -35,7 +31,18 @@ final class ContingencyHandler
         }
     }
 
-    /** Whether this is the working order of an OTO or OTOCO list, whose fill activates the pending orders. */
+    /** Holds the proceeds of a fill for the pending orders, if the buyer is the working order of an OPO list. */
+    void onBought(final Trade trade)
+    {
+        final long orderId = trade.buyer.orderId();
+        final int list = state.lists.find(orderId);
+        if (OrderLists.NONE != list && state.lists.contingencyType(list).isSizedByProceeds())
+        {
+            engine.changeHold(other.at(state.orders.open(orderId + 1)), trade.baseAmount - trade.buyerFee);
+        }
+    }
+
+    /** Whether this is the working order of a list, whose fill activates the pending orders. */
     private boolean isWorking(final long orderId)
     {
         final int list = state.lists.find(orderId);
@@ -63,9 +70,7 @@ final class ContingencyHandler
             OrderRules.fullHold(order) - order.heldAmount();
         if (missingAmount > 0)
         {
-            state.ubs.hold(order.payHandle(), missingAmount, leg);
-            order.heldAmount(order.heldAmount() + missingAmount);
-            events.onOrderHoldRaised(order, state.ubs.assetId(order.payHandle()), missingAmount, leg);
+            engine.changeHold(order, missingAmount);
         }
     }
 

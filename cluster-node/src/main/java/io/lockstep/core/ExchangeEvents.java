@@ -6,6 +6,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -56,6 +57,36 @@ public interface ExchangeEvents
      */
     void onOrderRatesChanged(long accountId, int perTenSeconds, int perDay);
 
+    /** The limits on open orders changed. Instrument id 0 stands for the limits over all instruments. */
+    default void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+    }
+
+    /** A new order has options. Its first other event follows. */
+    default void onOrderOptionsSet(final Order order)
+    {
+    }
+
+    /** A pegged stop got its limit price. The change of its hold, if any, and its trigger follow. */
+    default void onOrderPegged(final Order order)
+    {
+    }
+
+    /** A cancel has an id of its own. The events that close the order and the rest of its list follow. */
+    default void onCancelRequested(final Order order, final RequestId cancelId)
+    {
+    }
+
+    /**
+     * Two orders of one account would have traded. The events that reduce or close them follow.
+     *
+     * @param takerLots quantity that the taker loses; NULL_VALUE for none, or for an order by quote quantity.
+     * @param makerLots quantity that the maker loses; NULL_VALUE for none.
+     */
+    default void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
+    {
+    }
+
     void onBalanceChanged(BalanceChange change);
 
     /**
@@ -68,7 +99,8 @@ public interface ExchangeEvents
     void onOrderListCreated(long listId, PlaceOrderList list);
 
     /**
-     * An order that shared its hold with the rest of its list now holds the full amount. The added amount is positive.
+     * The hold of an order outside the book changed: it took over its list's hold, locked or released the proceeds of
+     * an OPO list, or got its pegged price. The added amount is negative for a release, and never 0.
      */
     void onOrderHoldRaised(Order order, int holdAsset, long addedAmount, BalanceLeg after);
 
@@ -136,7 +168,7 @@ public interface ExchangeEvents
      */
     void onOrderMoved(Order order, long accountSeq, int holdAsset, long addedAmount, BalanceLeg after);
 
-    /** The last trade price reached an order's stop price. The order's trades may follow. */
+    /** A trade reached an order's stop price. The order's trades may follow. */
     void onOrderTriggered(Order order, long accountSeq, long lastPriceTicks);
 
     void onTrade(Trade trade);

@@ -21,6 +21,7 @@ import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
@@ -285,7 +286,7 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * Places an OCO, OTO or OTOCO list atomically. A resent command is a duplicate, and its outcome has the orders'
+     * Places an order list atomically. A resent command is a duplicate, and its outcome has the orders'
      * current states.
      */
     public CommandOutcome placeOrderList(final PlaceOrderList command)
@@ -385,6 +386,16 @@ public final class ExchangeStateMachine
     public CommandOutcome setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
         return begin() ? administration.setOrderRates(accountId, perTenSeconds, perDay) : outcome;
+    }
+
+    /**
+     * Limits the open orders of each account, and the amendments of an order.
+     *
+     * @param instrumentId 0 for the limits over all instruments.
+     */
+    public CommandOutcome setOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        return begin() ? administration.setOrderLimits(instrumentId, limits) : outcome;
     }
 
     /** Transfers between two accounts. The outcome has the payer's resulting balance. */

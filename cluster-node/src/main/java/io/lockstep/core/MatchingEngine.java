@@ -3,22 +3,19 @@ package io.lockstep.core;
 import io.lockstep.core.book.BookSide;
 import io.lockstep.core.book.Books;
 import io.lockstep.core.book.Order;
-import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.book.StopOrderBook;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
-import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
-import io.lockstep.core.types.TimeInForce;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
- * Matches, triggers and closes the orders that {@link OrderCommandHandler} has accepted. Matching follows
+ * Matches and closes the orders that {@link OrderCommandHandler} has accepted. Matching follows
  * price-time priority, and trades happen at the maker's price.
  */
 final class MatchingEngine
@@ -29,18 +26,18 @@ final class MatchingEngine
      */
     private static final int SATURATES_LEAVES = 5;
 
+    /** From this feature level on, a prevented self-trade has an event, and an order keeps what it lost to them. */
+    private static final int RECORDS_PREVENTED_MATCHES = 6;
+
     private final ExchangeState state;
     private final UBSCore ubs;
     private final Books books;
     private final ExchangeEvents events;
     private final Settlement settlement;
-    private final FillPlanner planner;
     private final ContingencyHandler contingencies;
-    private final PendingOrderActivator pendingOrders;
+    private final StopTrigger stops;
     private final BalanceLeg leg = new BalanceLeg();
-    private final OrderDraft planned = new OrderDraft();
     private final Order maker;
-    private final Order triggered;
 
     MatchingEngine(final ExchangeState state, final ExchangeEvents events)
     {
@@ -49,11 +46,9 @@ final class MatchingEngine
         ubs = state.ubs;
         books = state.books;
         settlement = new Settlement(state);
-        planner = new FillPlanner(state);
-        contingencies = new ContingencyHandler(state, this, events);
-        pendingOrders = new PendingOrderActivator(state, this, events);
+        contingencies = new ContingencyHandler(state, this);
+        stops = new StopTrigger(state, this, contingencies, events);
         maker = state.memory.newView();
-        triggered = state.memory.newView();
     }
 
     /**
@@ -167,7 +162,7 @@ final class MatchingEngine
         books.fill(maker, lots);
         taker.leavesLots(taker.isByQuote() ? leavesByQuote(taker, priceTicks, instrument) : taker.leavesLots() - lots);
         instrument.onTrade(priceTicks);
-        events.onTrade(trade);
+        onTrade(trade);
         if (maker.isInList())
         {
             contingencies.onExecuted(maker);
@@ -176,11 +171,42 @@ final class MatchingEngine
         {
             forgetFilled(maker);
         }
+        if (instrument.isStopReached())
+        {
+            stops.queueReached(instrument);
+        }
+    }
+
+    private void onTrade(final Trade trade)
+    {
+        events.onTrade(trade);
+        if (trade.isCreditingFirstFills && state.orderRates.isOn())
+        {
+            countFill(trade.buyer, trade.lots);
+            countFill(trade.seller, trade.lots);
+        }
+        if (trade.buyer.isInList())
+        {
+            contingencies.onBought(trade);
+        }
+    }
+
+    private void countFill(final Order order, final long lots)
+    {
+        if (order.cumLots() == lots)
+        {
+            state.orderRates.onFirstFill(order.owner(), state.nowNs);
+        }
     }
 
     /** Applies the taker's self-trade prevention mode. Returns whether the taker must close. */
     private boolean endsBySelfTrade(final Order taker)
     {
+        if (state.featureLevel >= RECORDS_PREVENTED_MATCHES)
+        {
+            reportPrevented(taker);
+        }
+
         switch (taker.selfTradePrevention())
         {
             case EXPIRE_MAKER:
@@ -197,6 +223,23 @@ final class MatchingEngine
             default:
                 return true;
         }
+    }
+
+    private void reportPrevented(final Order taker)
+    {
+        final SelfTradePrevention mode = taker.selfTradePrevention();
+        if (SelfTradePrevention.DECREMENT == mode)
+        {
+            final long lots = Math.min(taker.leavesLots(), maker.shownLots());
+            events.onSelfTradePrevented(taker, maker, lots, lots);
+            return;
+        }
+
+        events.onSelfTradePrevented(
+            taker,
+            maker,
+            SelfTradePrevention.EXPIRE_MAKER == mode || taker.isByQuote() ? Quantities.NULL_VALUE : taker.leavesLots(),
+            SelfTradePrevention.EXPIRE_TAKER == mode ? Quantities.NULL_VALUE : maker.leavesLots());
     }
 
     private void expireMaker()
@@ -237,10 +280,14 @@ final class MatchingEngine
         return OrderRules.heldFor(order.instrument(), order.side(), lots, order.priceTicks());
     }
 
-    /** Reduces a resting order, which keeps its time priority. */
+    /** Reduces an open order, which keeps its time priority. */
     void amend(final Order order, final long lots)
     {
-        final long releasedAmount = heldFor(order, lots);
+        // The hold may be an estimate, or a part of a pair's hold, so it shrinks in proportion. Rounding must not
+        // leave a limit order more than it can spend.
+        final long shareAmount = order.heldAmount() / order.leavesLots() * lots;
+        final long releasedAmount = !order.hasLimit() ? shareAmount :
+            Math.max(shareAmount, order.heldAmount() - heldFor(order, order.leavesLots() - lots));
         books.reduce(order, lots, releasedAmount);
         releaseReduced(order, lots, releasedAmount, CloseReason.USER_REQUEST);
     }
@@ -248,7 +295,11 @@ final class MatchingEngine
     private void releaseReduced(
         final Order order, final long lots, final long releasedAmount, final CloseReason reason)
     {
-        ubs.release(order.payHandle(), releasedAmount, leg);
+        if (CloseReason.SELF_TRADE == reason && state.featureLevel >= RECORDS_PREVENTED_MATCHES)
+        {
+            state.memory.addToCounters(order, lots, 0);
+        }
+        release(order, releasedAmount);
         events.onOrderReduced(
             order, order.owner().nextAccountSeq(), reason, lots,
             ubs.assetId(order.payHandle()), releasedAmount, leg);
@@ -269,7 +320,7 @@ final class MatchingEngine
         books.fillInPlace(bid, lots);
         books.fillInPlace(ask, lots);
         bid.instrument().onTrade(priceTicks);
-        events.onTrade(trade);
+        onTrade(trade);
         if (bid.isInList())
         {
             contingencies.onExecuted(bid);
@@ -325,7 +376,7 @@ final class MatchingEngine
         }
     }
 
-    /** Whether other orders of this order's list are open. Such an order can be cancelled, but not changed. */
+    /** Whether other orders of this order's list are open. Such an order cannot be moved or replaced. */
     boolean isLinked(final Order order)
     {
         return order.isInList() && state.lists.openCount(state.lists.listOf(order.orderId())) > 1;
@@ -355,15 +406,8 @@ final class MatchingEngine
     void end(final Order order, final OrderStatus status, final CloseReason reason)
     {
         final long releasedAmount = order.heldAmount();
-        if (releasedAmount > 0)
-        {
-            ubs.release(order.payHandle(), releasedAmount, leg);
-            order.heldAmount(0);
-        }
-        else
-        {
-            leg.clear();
-        }
+        release(order, releasedAmount);
+        order.heldAmount(0);
         events.onOrderClosed(
             order, order.owner().nextAccountSeq(), status, reason,
             ubs.assetId(order.payHandle()), releasedAmount, leg);
@@ -374,6 +418,18 @@ final class MatchingEngine
         if (closesOthers)
         {
             contingencies.closeOthers(orderId, OrderStatus.CANCELED == status ? status : OrderStatus.EXPIRED);
+        }
+    }
+
+    private void release(final Order order, final long amount)
+    {
+        if (amount > 0)
+        {
+            ubs.release(order.payHandle(), amount, leg);
+        }
+        else
+        {
+            leg.clear();
         }
     }
 
@@ -399,84 +455,32 @@ final class MatchingEngine
         state.orders.end(order, status, reason);
     }
 
-    /**
-     * Triggers the stop orders that the last trade price has reached. Each order finishes matching before the next is
-     * chosen, because its trades move the last price.
-     */
+    /** Triggers the stop orders that trades have reached, and activates the pending orders that are due. */
     void triggerReached(final Instrument instrument)
     {
-        while (instrument.isStopReached() && InstrumentStatus.TRADING == instrument.status())
+        if (instrument.isStopReached())
         {
-            final int reached = books.waiting(instrument.instrumentId()).firstReached();
-            if (Order.NONE != reached)
-            {
-                reach(triggered.at(reached), instrument);
-            }
+            stops.triggerReached(instrument);
         }
     }
 
-    /**
-     * Handles an order that is due. A pending order is activated. A trailing stop that has reached its stop price
-     * starts trailing. Any other stop order is triggered.
-     */
-    private void reach(final Order order, final Instrument instrument)
+    /** Raises the hold of an order that is not in the book, or lowers it by a negative amount. */
+    void changeHold(final Order order, final long addedAmount)
     {
-        if (order.isPending())
+        if (0 == addedAmount)
         {
-            pendingOrders.place(order);
             return;
         }
-        final StopOrderBook waiting = books.waiting(instrument.instrumentId());
-        if (0 == order.trailingBps() || waiting.isFollowing(order))
-        {
-            trigger(order, instrument);
-            return;
-        }
-        takeOut(order);
-        waiting.follow(order);
-        events.onOrderFollowing(order, instrument.lastTradePriceTicks());
-    }
 
-    private void trigger(final Order order, final Instrument instrument)
-    {
-        takeOut(order);
-        if (!order.owner().isActive())
+        if (addedAmount > 0)
         {
-            end(order, OrderStatus.EXPIRED, CloseReason.ACCOUNT_STATUS);
-            return;
-        }
-        order.isWaiting(false);
-        if (order.isInList())
-        {
-            contingencies.onTriggered(order);
-        }
-        events.onOrderTriggered(order, order.owner().nextAccountSeq(), instrument.lastTradePriceTicks());
-        final long limitTicks =
-            order.hasLimit() ? order.priceTicks() : OrderRules.edgeTicks(instrument, order.side());
-        if (limitTicks < instrument.lowestBandTicks() || limitTicks > instrument.highestBandTicks())
-        {
-            end(order, OrderStatus.EXPIRED, CloseReason.PRICE_BAND);
-        }
-        else if (TimeInForce.FOK == order.timeInForce() && !isFillable(order, limitTicks, instrument))
-        {
-            end(order, OrderStatus.EXPIRED, CloseReason.FOK_NOT_FILLABLE);
+            ubs.hold(order.payHandle(), addedAmount, leg);
         }
         else
         {
-            execute(order, limitTicks);
+            ubs.release(order.payHandle(), -addedAmount, leg);
         }
-    }
-
-    private boolean isFillable(final Order order, final long limitTicks, final Instrument instrument)
-    {
-        planned.accountIndex = order.accountIndex();
-        planned.instrument = instrument;
-        planned.side = order.side();
-        planned.selfTradePrevention = order.selfTradePrevention();
-        planned.limitTicks = limitTicks;
-        planned.quantityLots = order.quantityLots();
-        planned.quoteQuantity = order.quoteQuantity();
-        planner.plan(planned, true);
-        return planner.lots() == order.quantityLots();
+        order.heldAmount(order.heldAmount() + addedAmount);
+        events.onOrderHoldRaised(order, ubs.assetId(order.payHandle()), addedAmount, leg);
     }
 }

@@ -30,6 +30,9 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class OrderCommandHandler
 {
+    /** From this feature level on, untriggered stops and the orders of a list can be amended. */
+    private static final int AMENDS_CONTINGENT_ORDERS = 6;
+
     private final ExchangeState state;
     private final UBSCore ubs;
     private final MatchingEngine engine;
@@ -87,6 +90,7 @@ final class OrderCommandHandler
             return reject(RejectCode.UNKNOWN_INSTRUMENT, NULL_VALUE, command);
         }
         code = rules.check(command, draft, null);
+        code = RejectCode.NONE == code ? checkCounts(command, draft) : code;
         if (RejectCode.NONE != code)
         {
             return reject(code, NULL_VALUE, command);
@@ -109,7 +113,7 @@ final class OrderCommandHandler
             return RejectCode.INVALID_REQUEST_ID;
         }
         if (null == command.side || null == command.orderType || null == command.timeInForce ||
-            null == command.selfTradePrevention)
+            null == command.selfTradePrevention || (null != command.options && null == command.options.pegPriceType))
         {
             return RejectCode.INVALID_ENUM_VALUE;
         }
@@ -192,6 +196,22 @@ final class OrderCommandHandler
         return code;
     }
 
+    /** Checks the limits on open orders. A reject reports the exceeded limit in the outcome. */
+    RejectCode checkCounts(final PlaceOrder command, final OrderDraft draft)
+    {
+        return state.orderCounts.isOn() ?
+            withExceededLimit(state.orderCounts.check(ubs.accountAt(draft.accountIndex), command)) : RejectCode.NONE;
+    }
+
+    RejectCode withExceededLimit(final RejectCode code)
+    {
+        if (RejectCode.NONE != code)
+        {
+            outcome.withAffectedOrders(state.orderCounts.exceededLimit());
+        }
+        return code;
+    }
+
     private boolean isAhead(final long requestTimeNs)
     {
         return requestTimeNs > state.nowNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS;
@@ -205,7 +225,12 @@ final class OrderCommandHandler
         draft.expireTimeNs = command.expireTimeNs;
         draft.requestTimeNs = command.requestTimeNs;
         draft.createTimeNs = state.nowNs;
+        draft.options = command.options;
         state.orders.create(draft, view);
+        if (null != command.options)
+        {
+            events.onOrderOptionsSet(view);
+        }
         if (state.orderRates.isOn())
         {
             state.orderRates.add(ubs.accountAt(draft.accountIndex), state.nowNs);
@@ -276,6 +301,7 @@ final class OrderCommandHandler
         }
         draft.instrument = target.instrument();
         code = rules.check(replacement, draft, target);
+        code = RejectCode.NONE == code ? requestCancel(target, command.target.cancelId) : code;
         if (RejectCode.NONE != code)
         {
             return reject(code, command.target.orderId, replacement);
@@ -407,6 +433,23 @@ final class OrderCommandHandler
         {
             return outcome.duplicate().withOrderState(target);
         }
+        final int maxAmendments = state.orderCounts.limits(target.instrumentId()).maxAmendments();
+        if (0 != maxAmendments)
+        {
+            if (target.amendmentCount() >= maxAmendments)
+            {
+                outcome.withAffectedOrders(maxAmendments);
+                return reject(RejectCode.TOO_MANY_AMENDMENTS, command.target);
+            }
+            state.memory.addToCounters(target, 0, 1);
+        }
+
+        // The partner goes first, so that the command's last report is that of the order which it names.
+        final long partnerId = target.isInList() ? state.lists.partnerOf(target.orderId()) : 0;
+        if (0 != partnerId && Order.NONE != state.orders.open(partnerId))
+        {
+            engine.amend(order.at(state.orders.open(partnerId)), reducedLots);
+        }
         if (isNewId)
         {
             rename(command.newClientOrderId);
@@ -426,7 +469,7 @@ final class OrderCommandHandler
         renamed.instrumentId = command.target.instrumentId;
         renamed.orderId = NULL_VALUE;
         renamed.clientOrderId.set(command.newClientOrderId);
-        return findOpen(renamed) && !target.isWaiting() &&
+        return findOpen(renamed) && (!target.isWaiting() || isAmendable()) &&
             command.quantity == target.instrument().quantity(target.quantityLots());
     }
 
@@ -454,6 +497,16 @@ final class OrderCommandHandler
         events.onOrderRenamed(target, oldId);
     }
 
+    private boolean isAmendable()
+    {
+        if (state.featureLevel < AMENDS_CONTINGENT_ORDERS)
+        {
+            return !target.isWaiting() && !engine.isLinked(target);
+        }
+        return !target.isByQuote() && !(target.isPending() &&
+            state.lists.contingencyType(state.lists.listOf(target.orderId())).isSizedByProceeds());
+    }
+
     private RejectCode checkAmend(final long quantity)
     {
         final Instrument instrument = target.instrument();
@@ -461,7 +514,7 @@ final class OrderCommandHandler
         {
             return RejectCode.INSTRUMENT_NOT_TRADING;
         }
-        if (target.isWaiting() || engine.isLinked(target))
+        if (!isAmendable())
         {
             return RejectCode.INVALID_COMBINATION;
         }
@@ -482,12 +535,31 @@ final class OrderCommandHandler
     {
         if (findOpen(command))
         {
+            if (RejectCode.NONE != requestCancel(target, command.cancelId))
+            {
+                return reject(RejectCode.INVALID_REQUEST_ID, command);
+            }
             engine.cancel(target, OrderStatus.CANCELED, CloseReason.USER_REQUEST);
             return outcome;
         }
         final RejectCode code = whyNotOpen(command);
         return RejectCode.ORDER_ALREADY_CLOSED == code && OrderStatus.CANCELED == outcome.orderState().status() ?
             outcome.duplicate() : reject(code, command);
+    }
+
+    /** Validates and records the id of a cancel, if it has one. This must be the command's last check. */
+    RejectCode requestCancel(final Order cancelled, final RequestId cancelId)
+    {
+        if (null == cancelId)
+        {
+            return RejectCode.NONE;
+        }
+        if (!cancelId.isValid())
+        {
+            return RejectCode.INVALID_REQUEST_ID;
+        }
+        events.onCancelRequested(cancelled, cancelId);
+        return RejectCode.NONE;
     }
 
     CommandOutcome query(final OrderReference query)

@@ -1,7 +1,9 @@
 package io.lockstep.core;
 
 import io.lockstep.core.command.PlaceOrder;
+import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
@@ -11,13 +13,17 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 /** Validates the combination of fields that each order type allows. The table is in docs/trading/orders.md. */
 final class OrderFieldValidator
 {
+    /** From this feature level on, a stop order with a limit price may be an iceberg. */
+    private static final int HAS_ICEBERG_STOPS = 6;
+
     private OrderFieldValidator()
     {
     }
 
-    static boolean isAllowed(final PlaceOrder order)
+    static boolean isAllowed(final PlaceOrder order, final int featureLevel)
     {
-        if ((NULL_VALUE != order.expireTimeNs) != (TimeInForce.GTD == order.timeInForce))
+        if ((NULL_VALUE != order.expireTimeNs) != (TimeInForce.GTD == order.timeInForce) ||
+            (null != order.options && !isPegAllowed(order)))
         {
             return false;
         }
@@ -26,7 +32,26 @@ final class OrderFieldValidator
         {
             case MARKET -> isMarketAllowed(order);
             case LIMIT, LIMIT_MAKER -> isLimitAllowed(order);
-            case STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT, TAKE_PROFIT_LIMIT -> isConditionalAllowed(order);
+            case STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT, TAKE_PROFIT_LIMIT ->
+                isConditionalAllowed(order, featureLevel);
+        };
+    }
+
+    private static boolean isPegAllowed(final PlaceOrder order)
+    {
+        final int offset = order.options.pegOffset;
+        if (!order.isPegged())
+        {
+            return 0 == offset;
+        }
+
+        final boolean isPrimary = PegPriceType.PRIMARY_PEG == order.options.pegPriceType;
+        return offset >= 0 && offset <= ExchangeLimits.MAX_PEG_OFFSET && switch (order.orderType)
+        {
+            case LIMIT -> !isPrimary || rests(order);
+            case LIMIT_MAKER -> isPrimary;
+            case STOP_LOSS_LIMIT, TAKE_PROFIT_LIMIT -> true;
+            case MARKET, STOP_LOSS, TAKE_PROFIT -> false;
         };
     }
 
@@ -43,7 +68,8 @@ final class OrderFieldValidator
 
     private static boolean hasPriceAndQuantity(final PlaceOrder order)
     {
-        return NULL_VALUE != order.price && NULL_VALUE != order.quantity && NULL_VALUE == order.quoteQuantity;
+        return (NULL_VALUE == order.price) == order.isPegged() && NULL_VALUE != order.quantity &&
+            NULL_VALUE == order.quoteQuantity;
     }
 
     private static boolean rests(final PlaceOrder order)
@@ -62,20 +88,20 @@ final class OrderFieldValidator
             SelfTradePrevention.DECREMENT != order.selfTradePrevention;
     }
 
-    private static boolean isConditionalAllowed(final PlaceOrder order)
+    private static boolean isConditionalAllowed(final PlaceOrder order, final int featureLevel)
     {
-        if (NULL_VALUE == order.stopPrice || NULL_VALUE != order.displayQuantity ||
-            SelfTradePrevention.DECREMENT == order.selfTradePrevention)
+        if (NULL_VALUE == order.stopPrice || SelfTradePrevention.DECREMENT == order.selfTradePrevention)
         {
             return false;
         }
         if (OrderType.STOP_LOSS_LIMIT == order.orderType || OrderType.TAKE_PROFIT_LIMIT == order.orderType)
         {
-            return hasPriceAndQuantity(order);
+            return hasPriceAndQuantity(order) &&
+                (NULL_VALUE == order.displayQuantity || (rests(order) && featureLevel >= HAS_ICEBERG_STOPS));
         }
         final boolean hasQuantity = NULL_VALUE != order.quantity;
         final boolean hasQuoteQuantity = NULL_VALUE != order.quoteQuantity;
-        return NULL_VALUE == order.price && hasQuantity != hasQuoteQuantity &&
+        return NULL_VALUE == order.price && NULL_VALUE == order.displayQuantity && hasQuantity != hasQuoteQuantity &&
             (hasQuantity || Side.BUY == order.side) &&
             (TimeInForce.GTC == order.timeInForce || TimeInForce.IOC == order.timeInForce);
     }
@@ -83,6 +109,6 @@ final class OrderFieldValidator
     /** Whether an order that {@link #isAllowed} accepts may also replace another order. */
     static boolean isAllowedAsReplacement(final PlaceOrder command)
     {
-        return TimeInForce.GTD != command.timeInForce && NULL_VALUE == command.displayQuantity;
+        return TimeInForce.GTD != command.timeInForce && NULL_VALUE == command.displayQuantity && !command.isPegged();
     }
 }

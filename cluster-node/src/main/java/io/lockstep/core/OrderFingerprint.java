@@ -56,6 +56,12 @@ final class OrderFingerprint
         hash = Hashing64.mix(hash, command.stopPrice);
         hash = Hashing64.mix(hash, command.displayQuantity);
         hash = Hashing64.mix(hash, command.expireTimeNs);
+        if (null != command.options)
+        {
+            hash = Hashing64.mix(hash, command.options.strategyId);
+            hash = Hashing64.mix(hash, command.options.strategyType);
+            hash = Hashing64.mix(hash, command.options.pegPriceType.code() | command.options.pegOffset << Byte.SIZE);
+        }
         return Hashing64.finish(Hashing64.mix(hash, targetKey));
     }
 }

@@ -15,6 +15,7 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
+import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 
@@ -26,12 +27,18 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * Validates and applies the commands that place and cancel order lists, in the order of docs/api/rejects.md.
  * <p>
  * Only one order of an OCO pair can fill, so the pair shares the hold of the more expensive order: the first order
- * holds its full amount, and the second only the excess. Pending orders hold nothing.
+ * holds its full amount, and the second only the excess. Pending orders start without a hold.
  */
 final class OrderListHandler
 {
     /** From this feature level on, all orders of a list must fit under the order rate limits. */
     private static final int COUNTS_ALL_ORDERS = 3;
+
+    /** From this feature level on, OPO and OPOCO lists exist. */
+    private static final int HAS_OPO = 6;
+
+    /** From this feature level on, the limit price of an OCO pair must be beyond the last trade price. */
+    private static final int CHECKS_LIMIT_AGAINST_LAST = 6;
 
     private final ExchangeState state;
     private final UBSCore ubs;
@@ -96,7 +103,8 @@ final class OrderListHandler
         {
             return RejectCode.INVALID_REQUEST_ID;
         }
-        if (null == command.contingencyType)
+        if (null == command.contingencyType ||
+            (command.contingencyType.isSizedByProceeds() && state.featureLevel < HAS_OPO))
         {
             return RejectCode.INVALID_ENUM_VALUE;
         }
@@ -178,9 +186,54 @@ final class OrderListHandler
         {
             return RejectCode.UNKNOWN_INSTRUMENT;
         }
+        code = command.contingencyType.isSizedByProceeds() ?
+            checkSizedByProceeds(command, instrument) : checkTerms(command, instrument);
+        if (RejectCode.NONE != code)
+        {
+            return code;
+        }
+
+        final Account account = ubs.accountAt(drafts[0].accountIndex);
+        final int maxOthers = instrument.definition().maxOpenOrders() - count;
+        if (state.orders.hasOpen(account, instrument.instrumentId(), maxOthers + 1))
+        {
+            return RejectCode.TOO_MANY_OPEN_ORDERS;
+        }
+        return orderHandler.withExceededLimit(state.orderCounts.check(account, command));
+    }
+
+    /** Until their activation, the pending orders of an OPO or OPOCO list have the working order's quantity. */
+    private RejectCode checkSizedByProceeds(final PlaceOrderList command, final Instrument instrument)
+    {
+        for (int i = 1; i < command.contingencyType.orderCount(); i++)
+        {
+            if (Side.BUY != command.orders[0].side || Side.SELL != command.orders[i].side ||
+                NULL_VALUE != command.orders[i].quantity)
+            {
+                return RejectCode.INVALID_COMBINATION;
+            }
+        }
+
+        setPendingQuantity(command, command.orders[0].quantity);
+        final RejectCode code = checkTerms(command, instrument);
+        setPendingQuantity(command, NULL_VALUE);
+        return code;
+    }
+
+    private static void setPendingQuantity(final PlaceOrderList command, final long quantity)
+    {
+        for (int i = 1; i < command.contingencyType.orderCount(); i++)
+        {
+            command.orders[i].quantity = quantity;
+        }
+    }
+
+    private RejectCode checkTerms(final PlaceOrderList command, final Instrument instrument)
+    {
+        final int count = command.contingencyType.orderCount();
         final boolean hasWorkingOrder = command.contingencyType.hasWorkingOrder();
         final int firstOfPair = count - 2;
-        final boolean hasPair = ContingencyType.OTO != command.contingencyType;
+        final boolean hasPair = command.contingencyType.hasPair();
         if ((hasWorkingOrder && !isWorking(command.orders[0])) ||
             (hasPair && !isPair(command.orders[firstOfPair], command.orders[firstOfPair + 1])))
         {
@@ -189,7 +242,7 @@ final class OrderListHandler
         for (int i = 0; i < count; i++)
         {
             drafts[i].instrument = instrument;
-            code = hasWorkingOrder && i > 0 ? checkLater(command, i) : checkNow(command, i);
+            final RejectCode code = hasWorkingOrder && i > 0 ? checkLater(command, i) : checkNow(command, i);
             if (RejectCode.NONE != code)
             {
                 return code;
@@ -199,9 +252,20 @@ final class OrderListHandler
         {
             return RejectCode.INVALID_COMBINATION;
         }
-        return state.orders.hasOpen(ubs.accountAt(drafts[0].accountIndex), instrument.instrumentId(),
-            instrument.definition().maxOpenOrders() - count + 1) ?
-            RejectCode.TOO_MANY_OPEN_ORDERS : RejectCode.NONE;
+        return hasWorkingOrder || isBeyondLastPrice(command.orders[0], drafts[0]) ?
+            RejectCode.NONE : RejectCode.INVALID_COMBINATION;
+    }
+
+    /** A stop price needs no such check, because one that the last price has reached is rejected anyway. */
+    private boolean isBeyondLastPrice(final PlaceOrder command, final OrderDraft draft)
+    {
+        final long lastTicks = draft.instrument.lastTradePriceTicks();
+        if (state.featureLevel < CHECKS_LIMIT_AGAINST_LAST || OrderType.LIMIT_MAKER != draft.orderType ||
+            command.isPegged() || NULL_VALUE == lastTicks)
+        {
+            return true;
+        }
+        return Side.SELL == draft.side ? draft.priceTicks > lastTicks : draft.priceTicks < lastTicks;
     }
 
     private RejectCode checkOwner(final PlaceOrderList command, final int count)
@@ -254,7 +318,9 @@ final class OrderListHandler
     private static boolean isAroundThePrice(final OrderDraft first, final OrderDraft second)
     {
         final long profitTicks = NULL_VALUE == first.stopTicks ? first.priceTicks : first.stopTicks;
-        return Side.SELL == first.side ? profitTicks > second.stopTicks : profitTicks < second.stopTicks;
+        // A pending pegged order has no price yet.
+        return NULL_VALUE == profitTicks ||
+            (Side.SELL == first.side ? profitTicks > second.stopTicks : profitTicks < second.stopTicks);
     }
 
     /** Reduces the hold of a pair's second order to its excess over the first. A single order keeps its full hold. */
@@ -375,6 +441,10 @@ final class OrderListHandler
         if (OrderLists.NONE != list && state.lists.accountIndex(list) == accountIndex &&
             order.at(firstOpen(list)).instrumentId() == command.instrumentId)
         {
+            if (RejectCode.NONE != orderHandler.requestCancel(order, command.cancelId))
+            {
+                return reject(RejectCode.INVALID_REQUEST_ID, command);
+            }
             engine.cancel(order, OrderStatus.CANCELED, CloseReason.USER_REQUEST);
             return outcome;
         }

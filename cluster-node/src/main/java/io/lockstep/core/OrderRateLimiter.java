@@ -78,6 +78,13 @@ final class OrderRateLimiter
         restore(account, nowNs, next(count(account, TEN_SECONDS, nowNs)), next(count(account, DAY, nowNs)));
     }
 
+    /** Takes an order that has its first fill off the counts of the current windows, whenever it was placed. */
+    void onFirstFill(final Account account, final long nowNs)
+    {
+        restore(account, nowNs,
+            Math.max(0, count(account, TEN_SECONDS, nowNs) - 1), Math.max(0, count(account, DAY, nowNs) - 1));
+    }
+
     /**
      * Increments a count, but not beyond Integer.MAX_VALUE: 25,000 orders per second would overflow an int within a
      * day.

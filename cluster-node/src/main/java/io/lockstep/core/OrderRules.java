@@ -1,5 +1,6 @@
 package io.lockstep.core;
 
+import io.lockstep.core.book.BookSide;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.command.PlaceOrder;
@@ -8,6 +9,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
@@ -22,6 +24,9 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class OrderRules
 {
+    /** From this feature level on, the hold of a trailing market buy covers its trailing distance. */
+    private static final int HOLDS_TRAILING_DISTANCE = 6;
+
     private final ExchangeState state;
     private final UBSCore ubs;
     private final FillPlanner planner;
@@ -55,7 +60,7 @@ final class OrderRules
         {
             return RejectCode.INSTRUMENT_NOT_TRADING;
         }
-        if (!OrderFieldValidator.isAllowed(command) ||
+        if (!OrderFieldValidator.isAllowed(command, state.featureLevel) ||
             (null != replaced && !OrderFieldValidator.isAllowedAsReplacement(command)))
         {
             return RejectCode.INVALID_COMBINATION;
@@ -65,6 +70,10 @@ final class OrderRules
             return RejectCode.INVALID_EXPIRY;
         }
         RejectCode code = checkPrices(command, draft);
+        if (command.isPegged() && NULL_VALUE == command.stopPrice)
+        {
+            code = peg(draft, command.options.pegPriceType, command.options.pegOffset);
+        }
         if (RejectCode.NONE != code)
         {
             return code;
@@ -98,7 +107,7 @@ final class OrderRules
     /** Runs the checks of a pending order that do not depend on the market. Sets the draft's prices and quantities. */
     RejectCode checkLater(final PlaceOrder command, final OrderDraft draft)
     {
-        if (!OrderFieldValidator.isAllowed(command))
+        if (!OrderFieldValidator.isAllowed(command, state.featureLevel))
         {
             return RejectCode.INVALID_COMBINATION;
         }
@@ -110,7 +119,7 @@ final class OrderRules
             code = RejectCode.NONE;
         }
         code = RejectCode.NONE == code ? checkQuantities(command, draft) : code;
-        if (RejectCode.NONE != code || OrderType.MARKET == draft.orderType)
+        if (RejectCode.NONE != code || (NULL_VALUE == draft.priceTicks && NULL_VALUE == draft.stopTicks))
         {
             return code;
         }
@@ -126,8 +135,7 @@ final class OrderRules
     RejectCode checkNow(final OrderDraft draft)
     {
         final Instrument instrument = draft.instrument;
-        if (NULL_VALUE == draft.stopTicks &&
-            (draft.limitTicks < instrument.lowestBandTicks() || draft.limitTicks > instrument.highestBandTicks()))
+        if (NULL_VALUE == draft.stopTicks && !instrument.isInBand(draft.limitTicks))
         {
             return RejectCode.PRICE_OUTSIDE_BAND;
         }
@@ -188,6 +196,15 @@ final class OrderRules
             return checkPrice(command.stopPrice, draft.stopTicks, instrument);
         }
         return RejectCode.NONE;
+    }
+
+    /** Gives the draft of a pegged order its limit price from the book. */
+    RejectCode peg(final OrderDraft draft, final PegPriceType type, final int offset)
+    {
+        draft.priceTicks = state.books.pegTicks(draft.instrument.instrumentId(), draft.side, type, offset);
+        draft.limitTicks = draft.priceTicks;
+        return BookSide.NONE == draft.priceTicks ? RejectCode.NO_LIQUIDITY :
+            draft.instrument.isInBand(draft.priceTicks) ? RejectCode.NONE : RejectCode.PRICE_OUTSIDE_BAND;
     }
 
     /** Returns the worst price within the price band, which serves as the limit of a market order. */
@@ -288,7 +305,17 @@ final class OrderRules
         {
             return notional;
         }
-        return withMargin(notional);
+        if (0 == draft.trailingBps || state.featureLevel < HOLDS_TRAILING_DISTANCE)
+        {
+            return withMargin(notional);
+        }
+
+        // The order triggers at this price if the market turns at once, and lower if it falls first.
+        final long triggerTicks = TrailingStopRules.distanceTicks(draft.trailingFromTicks, draft.trailingBps) +
+            draft.trailingFromTicks;
+        final long cost = triggerTicks < 0 ? Quantities.OVERFLOW :
+            Quantities.multiply(triggerTicks, draft.quantityLots, draft.instrument.quotePerTickLot());
+        return cost < 0 ? cost : withMargin(cost);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
+import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ContingencyType;
@@ -12,8 +13,10 @@ import io.lockstep.core.ubs.UBSCore;
 
 import java.util.Arrays;
 
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
 /**
- * Activates the pending orders of an OTO or OTOCO list once its working order has filled. Only now are their funds held
+ * Activates the pending orders of a list once its working order has filled. Only now are their funds held
  * and their market-dependent checks run; all other checks ran when the list was placed.
  */
 final class PendingOrderActivator
@@ -47,10 +50,13 @@ final class PendingOrderActivator
         final int list = lists.listOf(first.orderId());
         final int count = lists.contingencyType(list).orderCount() - 1;
         final long firstId = first.orderId();
+        final boolean isSizedByProceeds = lists.contingencyType(list).isSizedByProceeds();
+        final long proceedsLots = isSizedByProceeds ? releaseProceeds(first) : 0;
         for (int i = 0; i < count; i++)
         {
             order.at(state.orders.open(firstId + i));
-            final CloseReason reason = check(drafts[i]);
+            drafts[i].quantityLots = isSizedByProceeds ? proceedsLots : order.quantityLots();
+            final CloseReason reason = check(drafts[i], isSizedByProceeds);
             if (CloseReason.NONE != reason)
             {
                 engine.cancel(order, OrderStatus.EXPIRED, reason);
@@ -65,12 +71,26 @@ final class PendingOrderActivator
         }
     }
 
-    private CloseReason check(final OrderDraft draft)
+    /** Releases the proceeds that an OPO list's first pending order holds. Returns the quantity that they can sell. */
+    private long releaseProceeds(final Order first)
+    {
+        final Instrument instrument = first.instrument();
+        final long amount = first.heldAmount();
+        engine.changeHold(first, -amount);
+        return Math.min(amount / instrument.basePerLot(), instrument.maxQuantityLots());
+    }
+
+    private CloseReason check(final OrderDraft draft, final boolean isSizedByProceeds)
     {
         if (!order.owner().isActive())
         {
             return CloseReason.ACCOUNT_STATUS;
         }
+        if (isSizedByProceeds && draft.quantityLots < order.instrument().minQuantityLots())
+        {
+            return CloseReason.NOTIONAL;
+        }
+
         draft.accountIndex = order.accountIndex();
         draft.instrument = order.instrument();
         draft.side = order.side();
@@ -81,10 +101,14 @@ final class PendingOrderActivator
         draft.limitTicks =
             order.hasLimit() ? order.priceTicks() : OrderRules.edgeTicks(draft.instrument, draft.side);
         draft.stopTicks = TrailingStopRules.stopTicks(order);
-        draft.quantityLots = order.quantityLots();
+        draft.trailingBps = order.trailingBps();
+        draft.trailingFromTicks =
+            NULL_VALUE == order.stopPriceTicks() ? draft.instrument.lastTradePriceTicks() : order.stopPriceTicks();
         draft.quoteQuantity = order.quoteQuantity();
         draft.payHandle = order.payHandle();
-        return reason(rules.checkNow(draft));
+        final RejectCode code = order.awaitsPeg() && NULL_VALUE == draft.stopTicks ?
+            rules.peg(draft, order.pegPriceType(), order.pegOffset()) : RejectCode.NONE;
+        return reason(RejectCode.NONE == code ? rules.checkNow(draft) : code);
     }
 
     private static CloseReason reason(final RejectCode broken)
@@ -111,6 +135,8 @@ final class PendingOrderActivator
             ubs.read(draft.payHandle, leg);
         }
         placed.heldAmount(draft.holdAmount);
+        placed.priceTicks(draft.priceTicks);
+        placed.leavesLots(placed.isByQuote() ? 0 : draft.quantityLots);
         placed.isPending(false);
         events.onOrderAccepted(
             placed, ubs.accountAt(draft.accountIndex).nextAccountSeq(), draft.instrument.payAssetId(draft.side), leg);

@@ -12,6 +12,9 @@ import io.lockstep.core.ubs.UBSCore;
 /** Settles a fill between the buyer, the seller and the revenue account. Each asset's total balance is unchanged. */
 final class Settlement
 {
+    /** From this feature level on, an order's first fill is taken off the counts of the order rate limits. */
+    private static final int COUNTS_UNFILLED_ORDERS = 6;
+
     private final ExchangeState state;
     private final UBSCore ubs;
     private final FeeTable fees;
@@ -61,6 +64,7 @@ final class Settlement
         trade.seller = seller;
         trade.takerSide = taker.side();
         trade.isAuction = isAuction;
+        trade.isCreditingFirstFills = state.featureLevel >= COUNTS_UNFILLED_ORDERS;
 
         ubs.settleDebit(buyer.payHandle(), quoteAmount, buyerRefund, trade.buyerQuote);
         ubs.settleCredit(buyer.receiveHandle(), baseAmount - buyerFee, trade.buyerBase);

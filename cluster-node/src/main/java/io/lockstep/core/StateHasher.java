@@ -7,6 +7,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.Hashing64;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 
@@ -83,6 +84,11 @@ final class StateHasher implements StateVisitor
             .mix(order.heldAmount()).mix(order.createTimeNs()).mix(order.fingerprint()).mix(order.clientOrderId())
             .mix(order.requestTimeNs()).mix(order.stopPriceTicks()).mix(order.displayLots())
             .mix(order.shownLots()).mix(order.expireTimeNs()).mix(order.isTriggered() ? 1 : 0);
+        if (order.hasExtras())
+        {
+            mix(17).mix(order.strategyId()).mix(order.strategyType()).mix(order.pegPriceType().code())
+                .mix(order.pegOffset()).mix(order.decrementedLots()).mix(order.amendmentCount());
+        }
     }
 
     @Override
@@ -137,6 +143,13 @@ final class StateHasher implements StateVisitor
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
         mix(11).mix(accountId).mix(instrumentId).mix(deadlineNs);
+    }
+
+    @Override
+    public void onOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        mix(31).mix(instrumentId).mix(limits.maxOrders()).mix(limits.maxAlgoOrders()).mix(limits.maxIcebergOrders())
+            .mix(limits.maxOrderLists()).mix(limits.maxAmendments());
     }
 
     @Override

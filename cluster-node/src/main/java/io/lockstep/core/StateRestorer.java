@@ -13,6 +13,8 @@ import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Invariants;
+import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
@@ -40,6 +42,9 @@ public final class StateRestorer
     private boolean isDue;
     private boolean isFollowing;
     private long trailingBestTicks;
+    private OrderOptions options;
+    private long decrementedLots;
+    private int amendmentCount;
     private final Order order;
     private final LongArrayList openOrderIds = new LongArrayList();
     private final long[] expectedNetDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];
@@ -127,6 +132,8 @@ public final class StateRestorer
         draft.clientOrderId.set(clientOrderId);
         draft.trailingBps = trailingBps;
         trailingBps = 0;
+        draft.options = options;
+        options = null;
         return draft;
     }
 
@@ -143,6 +150,15 @@ public final class StateRestorer
         this.trailingBps = trailingBps;
         this.isFollowing = isFollowing;
         this.trailingBestTicks = bestTicks;
+    }
+
+    /** Sets the options and counters of the next order, which is an open one. */
+    public void orderExtras(final OrderOptions options, final long decrementedLots, final int amendmentCount)
+    {
+        Invariants.require(null != options.pegPriceType, "restored order has a known peg");
+        this.options = options;
+        this.decrementedLots = decrementedLots;
+        this.amendmentCount = amendmentCount;
     }
 
     /**
@@ -162,6 +178,10 @@ public final class StateRestorer
         draft.payHandle = ubs.openBalance(draft.accountIndex, draft.instrument.payAssetId(draft.side));
         draft.receiveHandle = ubs.openBalance(draft.accountIndex, draft.instrument.receiveAssetId(draft.side));
         state.orders.create(draft, order).restore(leavesLots, cumLots, cumQuoteAmount, shownLots, isTriggered);
+        if (null != draft.options)
+        {
+            state.memory.addToCounters(order, decrementedLots, amendmentCount);
+        }
         if (isPending)
         {
             order.isPending(true);
@@ -286,6 +306,14 @@ public final class StateRestorer
         final int accountIndex = ubs.accountIndex(accountId);
         Invariants.require(UBSCore.NO_ACCOUNT != accountIndex, "a restored countdown has an account");
         state.countdowns.set(accountIndex, instrumentId, deadlineNs);
+    }
+
+    public void orderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        Invariants.require(
+            OrderCountLimiter.EXCHANGE_WIDE == instrumentId || null != referenceData.instrument(instrumentId),
+            "restored order limits refer to a known instrument");
+        state.orderCounts.set(instrumentId, limits);
     }
 
     public void orderRates(

@@ -5,6 +5,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 
@@ -75,6 +76,9 @@ public interface StateVisitor
 
     /** Called for each dead man's switch, earliest deadline first. Instrument id 0 stands for all instruments. */
     void onCountdown(long accountId, int instrumentId, long deadlineNs);
+
+    /** Called in instrument id order for the limits that are set. Id 0 stands for those over all instruments. */
+    void onOrderLimits(int instrumentId, OrderLimits limits);
 
     /**
      * Called last, and only if an order rate limit was ever set: first for the exchange-wide limits (account id

@@ -11,6 +11,7 @@ import io.lockstep.core.order.ClosedOrders;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
@@ -82,9 +83,22 @@ final class StateWalker
         visitFees(visitor);
         visitLists(visitor);
         visitCountdowns(visitor);
+        visitOrderLimits(visitor);
         if (state.orderRates.isOn())
         {
             visitOrderRates(accounts, visitor);
+        }
+    }
+
+    private void visitOrderLimits(final StateVisitor visitor)
+    {
+        for (int instrumentId = 0; instrumentId <= ExchangeLimits.MAX_INSTRUMENTS; instrumentId++)
+        {
+            final OrderLimits limits = state.orderCounts.limits(instrumentId);
+            if (!OrderLimits.NONE.equals(limits))
+            {
+                visitor.onOrderLimits(instrumentId, limits);
+            }
         }
     }
 

@@ -30,6 +30,7 @@ public final class Trade
     Order seller;
     Side takerSide;
     boolean isAuction;
+    boolean isCreditingFirstFills;
 
     public long tradeId()
     {
@@ -139,5 +140,11 @@ public final class Trade
     public boolean isAuction()
     {
         return isAuction;
+    }
+
+    /** Whether an order whose first fill this is comes off its account's order rates. */
+    public boolean isCreditingFirstFills()
+    {
+        return isCreditingFirstFills;
     }
 }

@@ -82,7 +82,8 @@ final class TrailingStopHandler
         {
             return RejectCode.UNKNOWN_INSTRUMENT;
         }
-        return rules.check(command.order, command.trailingBps, draft);
+        final RejectCode broken = rules.check(command.order, command.trailingBps, draft);
+        return RejectCode.NONE == broken ? orderHandler.checkCounts(command.order, draft) : broken;
     }
 
     private void accept(final PlaceTrailingStop command)

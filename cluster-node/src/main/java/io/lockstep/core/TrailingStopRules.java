@@ -37,7 +37,7 @@ final class TrailingStopRules
         {
             return RejectCode.NO_LIQUIDITY;
         }
-        draft.trailingBps = trailingBps;
+        trail(draft, trailingBps, command.stopPrice, fromTicks);
         final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromTicks);
         final RejectCode broken = rules.check(command, draft, null);
         command.stopPrice = stopPrice;
@@ -52,11 +52,22 @@ final class TrailingStopRules
         {
             return RejectCode.INVALID_COMBINATION;
         }
-        draft.trailingBps = trailingBps;
+        trail(draft, trailingBps, command.stopPrice, fromTicks);
         final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromTicks);
         final RejectCode broken = rules.checkLater(command, draft);
         command.stopPrice = stopPrice;
         return broken;
+    }
+
+    private static void trail(final OrderDraft draft, final int trailingBps, final long stopPrice, final long fromTicks)
+    {
+        draft.trailingBps = trailingBps;
+        draft.trailingFromTicks = NULL_VALUE == stopPrice ? fromTicks : stopPrice / draft.instrument.tickSize();
+    }
+
+    static long distanceTicks(final long fromTicks, final int trailingBps)
+    {
+        return Quantities.shareRoundedUp(fromTicks, (long)trailingBps * (Quantities.PPM / 10_000));
     }
 
     private static boolean isTrailing(final PlaceOrder command, final int trailingBps)
@@ -85,8 +96,7 @@ final class TrailingStopRules
         final Instrument instrument,
         final long fromTicks)
     {
-        final long distanceTicks = Quantities.shareRoundedUp(
-            fromTicks, (long)trailingBps * (Quantities.PPM / 10_000));
+        final long distanceTicks = distanceTicks(fromTicks, trailingBps);
         return type.isRising(side) ?
             fromTicks + Math.min(distanceTicks, instrument.maxPriceTicks() - fromTicks) :
             Math.max(fromTicks - distanceTicks, instrument.minPriceTicks());

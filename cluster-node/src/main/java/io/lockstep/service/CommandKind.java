@@ -25,12 +25,14 @@ import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
+import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
+import io.lockstep.sbe.client.SetOrderLimitsDecoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
@@ -106,6 +108,11 @@ enum CommandKind
     SET_FEES(SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.BLOCK_LENGTH, CommandKind.NO_ACCOUNT, Role.ADMIN),
     SET_ORDER_RATES(CommandKind.LEVEL_1, SetOrderRatesDecoder.TEMPLATE_ID, SetOrderRatesDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
+    SET_ORDER_LIMITS(CommandKind.LEVEL_6, SetOrderLimitsDecoder.TEMPLATE_ID, SetOrderLimitsDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.ADMIN),
+    /** An envelope. The sender needs the rights for the inner command. */
+    ORDER_OPTIONS(CommandKind.LEVEL_6, OrderOptionsDecoder.TEMPLATE_ID, OrderOptionsDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT),
     /** An envelope. The sender needs the rights for the inner command. */
     ATTRIBUTED_COMMAND(CommandKind.LEVEL_4, AttributedCommandDecoder.TEMPLATE_ID, AttributedCommandDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT),
@@ -126,6 +133,7 @@ enum CommandKind
     static final int LEVEL_3 = 3;
     static final int LEVEL_4 = 4;
     static final int LEVEL_5 = 5;
+    static final int LEVEL_6 = 6;
 
     private static final CommandKind[] BY_TEMPLATE_ID = new CommandKind[1 << Byte.SIZE];
 
@@ -179,7 +187,18 @@ enum CommandKind
     /** Whether another command follows it in the same message. */
     boolean isEnvelope()
     {
-        return ATTRIBUTED_COMMAND == this || IDEMPOTENT_COMMAND == this;
+        return ATTRIBUTED_COMMAND == this || IDEMPOTENT_COMMAND == this || ORDER_OPTIONS == this;
+    }
+
+    /** Whether it may be inside {@link #ORDER_OPTIONS}. */
+    boolean takesOptions()
+    {
+        return switch (this)
+        {
+            case NEW_ORDER, NEW_ORDER_AGAIN, NEW_TRAILING_STOP, NEW_ORDER_LIST, NEW_LINKED_ORDERS, REPLACE_ORDER,
+                CANCEL_ORDER, CANCEL_ORDER_LIST -> true;
+            default -> false;
+        };
     }
 
     /** Whether a principal may send it. The account id is ignored for commands without one. */

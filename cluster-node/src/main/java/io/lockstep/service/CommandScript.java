@@ -27,12 +27,14 @@ import io.lockstep.sbe.client.NewOrderAgainEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
+import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -120,6 +122,8 @@ final class CommandScript
                 .accountId(TAKER).feeGroupId(1).accountStatus(AccountStatus.NULL_VAL)),
             new Step("order rates", () -> new SetOrderRatesEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(TAKER).ordersPer10Seconds(1_000).ordersPerDay(1_000_000)),
+            new Step("order limits", () -> new SetOrderLimitsEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .instrumentId(INSTRUMENT).maxAlgoOrders(10).maxAmendments(10)),
             new Step("halt", () -> new HaltTradingEncoder().wrapAndApplyHeader(buffer, 0, header)),
             new Step("resume", () -> new SetInstrumentStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(INSTRUMENT).instrumentStatus(InstrumentStatus.TRADING)),
@@ -180,6 +184,7 @@ final class CommandScript
             new Step("OCO list", this::ocoList),
             new Step("list cancel", () -> new CancelOrderListEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(MAKER).orderListId(NULL).requestTimeNs(nowNs).instrumentId(INSTRUMENT).clientListId(lastId)),
+            new Step("order with options", this::orderWithOptions),
             new Step("OTOCO list", this::otocoList),
             new Step("trailing stop", () -> stop(new NewTrailingStopEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(MAKER).requestTimeNs(nowNs).instrumentId(INSTRUMENT).trailingDelta(TRAILING_BPS)
@@ -281,6 +286,13 @@ final class CommandScript
         endMessage();
         order(TAKER, PRICE, QUANTITY);
         header.templateId(NewOrderAgainEncoder.TEMPLATE_ID);
+    }
+
+    private void orderWithOptions()
+    {
+        new OrderOptionsEncoder().wrapAndApplyHeader(buffer, 0, header).first().strategyId(sequence);
+        endMessage();
+        order(MAKER, PRICE + 9, QUANTITY);
     }
 
     private void attributedAdjustment()

@@ -124,10 +124,11 @@ record DeduplicationRule(Scope scope, int requestTimeOffset, int requestIdOffset
                 CompleteWithdrawalDecoder.requestTimeNsEncodingOffset(),
                 CompleteWithdrawalDecoder.transferIdEncodingOffset());
             case CREATE_ACCOUNT, UPDATE_ACCOUNT, CREATE_ASSET, CREATE_INSTRUMENT, SET_INSTRUMENT_STATUS, HALT_TRADING,
-                SET_FEES, SET_ORDER_RATES -> new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
+                SET_FEES, SET_ORDER_RATES, SET_ORDER_LIMITS ->
+                new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
             case REJECT_REQUEST -> new DeduplicationRule(Scope.KEY, ABSENT, ABSENT);
             case ORDER_QUERY, BALANCE_QUERY, GENESIS, GENESIS_AT_LEVEL, SET_FEATURE_LEVEL, STATE_HASH_REQUEST,
-                SETTLEMENT_ACK, ATTRIBUTED_COMMAND, IDEMPOTENT_COMMAND ->
+                SETTLEMENT_ACK, ATTRIBUTED_COMMAND, IDEMPOTENT_COMMAND, ORDER_OPTIONS ->
                 new DeduplicationRule(Scope.NONE, ABSENT, ABSENT);
         };
     }

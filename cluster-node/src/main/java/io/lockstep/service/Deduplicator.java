@@ -46,6 +46,7 @@ final class Deduplicator
     private final EventPublisher events;
     private final ResultPublisher replies;
     private final VerdictStore verdicts;
+    private final OptionsEnvelope options;
     private DeduplicationRule identity;
     private boolean isKeyed;
     private boolean hasOwnKey;
@@ -60,13 +61,15 @@ final class Deduplicator
         final ExchangeStateMachine core,
         final EventPublisher events,
         final ResultPublisher replies,
-        final VerdictStore verdicts)
+        final VerdictStore verdicts,
+        final OptionsEnvelope options)
     {
         this.command = command;
         this.core = core;
         this.events = events;
         this.replies = replies;
         this.verdicts = verdicts;
+        this.options = options;
     }
 
     /** The current command's idempotency key. */
@@ -141,16 +144,10 @@ final class Deduplicator
         {
             return false;
         }
-        final int limit = body + decoder.kind().blockLength;
-        long hash = stir(secret(), decoder.templateId());
-        int at = body + Long.BYTES;
-        for (; at <= limit - Long.BYTES; at += Long.BYTES)
+        long hash = stirBlock(stir(secret(), decoder.templateId()), buffer, body, decoder.kind().blockLength);
+        if (options.isPresent())
         {
-            hash = stir(hash, buffer.getLong(at, LITTLE_ENDIAN));
-        }
-        for (; at < limit; at++)
-        {
-            hash = stir(hash, buffer.getByte(at));
+            hash = stirBlock(hash, buffer, options.body(), CommandKind.ORDER_OPTIONS.blockLength);
         }
         if (Scope.ADMINISTRATION == scope)
         {
@@ -165,6 +162,23 @@ final class Deduplicator
             ownDigest = decoder.accountId();
         }
         return true;
+    }
+
+    /** Hashes a message's block, without the correlation id at its start. */
+    private static long stirBlock(final long seed, final DirectBuffer buffer, final int body, final int blockLength)
+    {
+        final int limit = body + blockLength;
+        long hash = seed;
+        int at = body + Long.BYTES;
+        for (; at <= limit - Long.BYTES; at += Long.BYTES)
+        {
+            hash = stir(hash, buffer.getLong(at, LITTLE_ENDIAN));
+        }
+        for (; at < limit; at++)
+        {
+            hash = stir(hash, buffer.getByte(at));
+        }
+        return hash;
     }
 
     /** The hash seed. Traders do not know the chain id, so they cannot craft colliding keys. */

@@ -10,6 +10,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -20,6 +21,7 @@ import io.lockstep.sbe.common.BalanceLegEncoder;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -27,6 +29,7 @@ import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
+import io.lockstep.sbe.event.CancelRequestedEncoder;
 import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.sbe.event.FeesChangedEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
@@ -36,14 +39,18 @@ import io.lockstep.sbe.event.OrderAcceptedEncoder;
 import io.lockstep.sbe.event.OrderClosedEncoder;
 import io.lockstep.sbe.event.OrderFollowingEncoder;
 import io.lockstep.sbe.event.OrderHoldRaisedEncoder;
+import io.lockstep.sbe.event.OrderLimitsChangedEncoder;
 import io.lockstep.sbe.event.OrderListCreatedEncoder;
 import io.lockstep.sbe.event.OrderMovedEncoder;
+import io.lockstep.sbe.event.OrderOptionsSetEncoder;
+import io.lockstep.sbe.event.OrderPeggedEncoder;
 import io.lockstep.sbe.event.OrderPendingEncoder;
 import io.lockstep.sbe.event.OrderRatesChangedEncoder;
 import io.lockstep.sbe.event.OrderReducedEncoder;
 import io.lockstep.sbe.event.OrderRenamedEncoder;
 import io.lockstep.sbe.event.OrderReplacedEncoder;
 import io.lockstep.sbe.event.OrderTriggeredEncoder;
+import io.lockstep.sbe.event.SelfTradePreventedEncoder;
 import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
 import io.lockstep.service.codec.AsciiFields;
@@ -78,6 +85,11 @@ final class EventEncoder implements ExchangeEvents
     private final BalanceChangedEncoder balanceChanged = new BalanceChangedEncoder();
     private final OrderReducedEncoder orderReduced = new OrderReducedEncoder();
     private final OrderRenamedEncoder orderRenamed = new OrderRenamedEncoder();
+    private final OrderLimitsChangedEncoder orderLimitsChanged = new OrderLimitsChangedEncoder();
+    private final OrderOptionsSetEncoder orderOptionsSet = new OrderOptionsSetEncoder();
+    private final OrderPeggedEncoder orderPegged = new OrderPeggedEncoder();
+    private final CancelRequestedEncoder cancelRequested = new CancelRequestedEncoder();
+    private final SelfTradePreventedEncoder selfTradePrevented = new SelfTradePreventedEncoder();
     private final CommandRejectedEncoder commandRejected = new CommandRejectedEncoder();
     private final StateHashTakenEncoder stateHashTaken = new StateHashTakenEncoder();
     private final RequestId noRequestId = new RequestId();
@@ -240,6 +252,71 @@ final class EventEncoder implements ExchangeEvents
     }
 
     @Override
+    public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+        final int body = openInBuffer(OrderLimitsChangedEncoder.TEMPLATE_ID, OrderLimitsChangedEncoder.BLOCK_LENGTH);
+        orderLimitsChanged.wrap(events.buffer(), body)
+            .instrumentId(0 == instrumentId ? OrderLimitsChangedEncoder.instrumentIdNullValue() : instrumentId)
+            .maxOrders(limits.maxOrders())
+            .maxAlgoOrders(limits.maxAlgoOrders())
+            .maxIcebergOrders(limits.maxIcebergOrders())
+            .maxOrderLists(limits.maxOrderLists())
+            .maxAmendments(limits.maxAmendments());
+    }
+
+    @Override
+    public void onOrderOptionsSet(final Order order)
+    {
+        final int body = openInBuffer(OrderOptionsSetEncoder.TEMPLATE_ID, OrderOptionsSetEncoder.BLOCK_LENGTH);
+        orderOptionsSet.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .strategyId(order.strategyId())
+            .instrumentId(order.instrumentId())
+            .strategyType(order.strategyType())
+            .pegPriceType(PegPriceType.get((short)order.pegPriceType().code()))
+            .pegOffset((short)order.pegOffset());
+    }
+
+    @Override
+    public void onOrderPegged(final Order order)
+    {
+        final int body = openInBuffer(OrderPeggedEncoder.TEMPLATE_ID, OrderPeggedEncoder.BLOCK_LENGTH);
+        orderPegged.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .price(order.instrument().price(order.priceTicks()))
+            .instrumentId(order.instrumentId());
+    }
+
+    @Override
+    public void onCancelRequested(final Order order, final RequestId cancelId)
+    {
+        final int body = openInBuffer(CancelRequestedEncoder.TEMPLATE_ID, CancelRequestedEncoder.BLOCK_LENGTH);
+        cancelRequested.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .instrumentId(order.instrumentId());
+        AsciiFields.put(events.buffer(), body + CancelRequestedEncoder.cancelClientOrderIdEncodingOffset(), cancelId);
+    }
+
+    @Override
+    public void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
+    {
+        final int body = openInBuffer(SelfTradePreventedEncoder.TEMPLATE_ID, SelfTradePreventedEncoder.BLOCK_LENGTH);
+        final Instrument instrument = maker.instrument();
+        selfTradePrevented.wrap(events.buffer(), body)
+            .takerOrderId(taker.orderId())
+            .makerOrderId(maker.orderId())
+            .accountId(maker.accountId())
+            .price(instrument.price(maker.priceTicks()))
+            .takerPreventedQuantity(WireValues.quantity(instrument, takerLots))
+            .makerPreventedQuantity(WireValues.quantity(instrument, makerLots))
+            .instrumentId(instrument.instrumentId())
+            .selfTradePrevention(SelfTradePrevention.get((short)taker.selfTradePrevention().code()));
+    }
+
+    @Override
     public void onOrderPending(final Order order, final long accountSeq)
     {
         final Instrument instrument = order.instrument();
@@ -399,7 +476,7 @@ final class EventEncoder implements ExchangeEvents
             .instrumentId(instrument.instrumentId())
             .side(Side.get((short)order.side().code()))
             .closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.code()))
-            .reserved(0);
+            .reserved(order.isWaiting() ? order.status().code() : 0);
         put(orderReduced.balance(), after);
     }
 
@@ -470,7 +547,8 @@ final class EventEncoder implements ExchangeEvents
         putLong(body + TradeEncoder.instrumentIdEncodingOffset(),
             join(instrument.instrumentId(), instrument.baseAssetId()));
         putLong(body + TradeEncoder.quoteAssetIdEncodingOffset(),
-            join(instrument.quoteAssetId(), trade.takerSide().code() | (trade.isAuction() ? 1 << 8 : 0)));
+            join(instrument.quoteAssetId(), trade.takerSide().code() | (trade.isAuction() ? 1 << 8 : 0) |
+            (trade.isCreditingFirstFills() ? 1 << 16 : 0)));
         put(body + TradeEncoder.buyerQuoteEncodingOffset(), trade.buyerQuote());
         put(body + TradeEncoder.buyerBaseEncodingOffset(), trade.buyerBase());
         put(body + TradeEncoder.sellerBaseEncodingOffset(), trade.sellerBase());

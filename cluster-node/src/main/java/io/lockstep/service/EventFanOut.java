@@ -9,6 +9,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -104,6 +105,41 @@ final class EventFanOut implements ExchangeEvents
     {
         first.onOrderRatesChanged(accountId, perTenSeconds, perDay);
         second.onOrderRatesChanged(accountId, perTenSeconds, perDay);
+    }
+
+    @Override
+    public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+        first.onOrderLimitsChanged(instrumentId, limits);
+        second.onOrderLimitsChanged(instrumentId, limits);
+    }
+
+    @Override
+    public void onOrderOptionsSet(final Order order)
+    {
+        first.onOrderOptionsSet(order);
+        second.onOrderOptionsSet(order);
+    }
+
+    @Override
+    public void onOrderPegged(final Order order)
+    {
+        first.onOrderPegged(order);
+        second.onOrderPegged(order);
+    }
+
+    @Override
+    public void onCancelRequested(final Order order, final RequestId cancelId)
+    {
+        first.onCancelRequested(order, cancelId);
+        second.onCancelRequested(order, cancelId);
+    }
+
+    @Override
+    public void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
+    {
+        first.onSelfTradePrevented(taker, maker, takerLots, makerLots);
+        second.onSelfTradePrevented(taker, maker, takerLots, makerLots);
     }
 
     @Override

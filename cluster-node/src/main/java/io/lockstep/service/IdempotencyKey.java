@@ -44,7 +44,7 @@ final class IdempotencyKey
             code : RejectCode.INVALID_ENUM_VALUE;
     }
 
-    RejectCode wrapReject(final CommandDecoder decoder, final DirectBuffer buffer)
+    RejectCode wrapReject(final CommandDecoder decoder, final DirectBuffer buffer, final int featureLevel)
     {
         reject.wrap(buffer, decoder.body(), decoder.blockLength(), decoder.version());
         isPresent = true;
@@ -52,6 +52,9 @@ final class IdempotencyKey
         low = reject.keyLow();
         requestTimeNs = reject.requestTimeNs();
         rejectCode = RejectCode.of(reject.codeRaw());
-        return null == rejectCode || RejectCode.NONE == rejectCode ? RejectCode.INVALID_ENUM_VALUE : RejectCode.NONE;
+        // A node of an earlier release does not know the codes of the order limits, and stores no verdict for them.
+        final boolean isKnown =
+            null != rejectCode && (!rejectCode.isOfOrderLimits() || featureLevel >= CommandKind.LEVEL_6);
+        return isKnown && RejectCode.NONE != rejectCode ? RejectCode.NONE : RejectCode.INVALID_ENUM_VALUE;
     }
 }

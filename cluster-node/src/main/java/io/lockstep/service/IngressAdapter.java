@@ -15,6 +15,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -43,6 +44,7 @@ import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
+import io.lockstep.sbe.client.SetOrderLimitsDecoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
@@ -64,6 +66,7 @@ final class IngressAdapter
     private final OrderQueryDecoder orderQuery = new OrderQueryDecoder();
     private final SetFeesDecoder setFees = new SetFeesDecoder();
     private final SetOrderRatesDecoder setOrderRates = new SetOrderRatesDecoder();
+    private final SetOrderLimitsDecoder setOrderLimits = new SetOrderLimitsDecoder();
     private final GenesisDecoder genesis = new GenesisDecoder();
     private final GenesisAtLevelDecoder genesisAtLevel = new GenesisAtLevelDecoder();
     private final SetFeatureLevelDecoder setFeatureLevel = new SetFeatureLevelDecoder();
@@ -99,7 +102,7 @@ final class IngressAdapter
         this.events = events;
         this.reports = reports;
         this.replies = replies;
-        this.deduplicator = new Deduplicator(command, core, events, replies, verdicts);
+        this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options());
         this.accounts = new AccountIngress(core, events, replies, deduplicator);
         this.attribution = new AttributionHandler(command, events);
     }
@@ -155,6 +158,12 @@ final class IngressAdapter
         {
             code = checkLevel(attribution.wrap(decoder, buffer));
         }
+        messages.options().clear();
+        if (RejectCode.NONE == code && CommandKind.ORDER_OPTIONS == decoder.kind())
+        {
+            code = messages.options().wrap(decoder, buffer);
+            command.templateId = decoder.templateId();
+        }
         if (RejectCode.NONE != code)
         {
             return code;
@@ -165,7 +174,8 @@ final class IngressAdapter
         }
         if (CommandKind.REJECT_REQUEST == decoder.kind())
         {
-            return isAttributed || key.isPresent ? RejectCode.MALFORMED_MESSAGE : key.wrapReject(decoder, buffer);
+            return isAttributed || key.isPresent ? RejectCode.MALFORMED_MESSAGE :
+                key.wrapReject(decoder, buffer, core.featureLevel());
         }
         return RejectCode.NONE;
     }
@@ -311,8 +321,8 @@ final class IngressAdapter
                 onSetFees(buffer, body);
                 break;
 
-            case SetOrderRatesDecoder.TEMPLATE_ID:
-                onSetOrderRates(buffer, body);
+            case SetOrderRatesDecoder.TEMPLATE_ID, SetOrderLimitsDecoder.TEMPLATE_ID:
+                onSetLimits(buffer, body);
                 break;
 
             case StateHashRequestDecoder.TEMPLATE_ID:
@@ -554,11 +564,20 @@ final class IngressAdapter
             setFees.takerFeePpm()));
     }
 
-    private void onSetOrderRates(final DirectBuffer buffer, final int body)
+    private void onSetLimits(final DirectBuffer buffer, final int body)
     {
-        setOrderRates.wrap(buffer, body, decoder.blockLength(), decoder.version());
-        answer(core.setOrderRates(
-            setOrderRates.accountId(), setOrderRates.ordersPer10Seconds(), setOrderRates.ordersPerDay()));
+        if (SetOrderRatesDecoder.TEMPLATE_ID == decoder.templateId())
+        {
+            setOrderRates.wrap(buffer, body, decoder.blockLength(), decoder.version());
+            answer(core.setOrderRates(
+                setOrderRates.accountId(), setOrderRates.ordersPer10Seconds(), setOrderRates.ordersPerDay()));
+            return;
+        }
+
+        setOrderLimits.wrap(buffer, body, decoder.blockLength(), decoder.version());
+        answer(core.setOrderLimits(instrumentIdOrAll(setOrderLimits.instrumentId()), new OrderLimits(
+            setOrderLimits.maxOrders(), setOrderLimits.maxAlgoOrders(), setOrderLimits.maxIcebergOrders(),
+            setOrderLimits.maxOrderLists(), setOrderLimits.maxAmendments())));
     }
 
     /** Maps the wire's null value to 0, the core's value for all instruments. A 0 on the wire becomes an unknown id. */

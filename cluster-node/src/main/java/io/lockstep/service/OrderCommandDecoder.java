@@ -55,6 +55,13 @@ final class OrderCommandDecoder
     private final PlaceOrderList placeList = new PlaceOrderList();
     private final PlaceTrailingStop placeTrailingStop = new PlaceTrailingStop();
     private final ListReference cancelList = new ListReference();
+    private final OptionsEnvelope options = new OptionsEnvelope();
+
+    /** The options that the following commands get. */
+    OptionsEnvelope options()
+    {
+        return options;
+    }
 
     /** Sets whether the following commands may reuse the client order id of a closed order. */
     void isIdFreedByClose(final boolean isFreed)
@@ -87,6 +94,7 @@ final class OrderCommandDecoder
         place.requestTimeNs = newOrder.requestTimeNs();
         AsciiFields.get(buffer, body + NewOrderDecoder.clientOrderIdEncodingOffset(), place.clientOrderId);
         place.mayReuseId = NewOrderAgainDecoder.TEMPLATE_ID == header.templateId();
+        place.options = options.ofOrder(0);
         return place;
     }
 
@@ -103,6 +111,7 @@ final class OrderCommandDecoder
         cancel.instrumentId = cancelOrder.instrumentId();
         cancel.orderId = cancelOrder.orderId();
         AsciiFields.get(buffer, body + CancelOrderDecoder.origClientOrderIdEncodingOffset(), cancel.clientOrderId);
+        cancel.cancelId = options.cancelId();
         return cancel;
     }
 
@@ -129,6 +138,8 @@ final class OrderCommandDecoder
         replacement.expireTimeNs = Quantities.NULL_VALUE;
         replacement.requestTimeNs = replaceOrder.requestTimeNs();
         AsciiFields.get(buffer, body + ReplaceOrderDecoder.clientOrderIdEncodingOffset(), replacement.clientOrderId);
+        replacement.options = options.ofOrder(0);
+        target.cancelId = options.cancelId();
         return replace;
     }
 
@@ -201,8 +212,10 @@ final class OrderCommandDecoder
     /** Copies the list-level fields into each order of the list. */
     private void share(final long requestTimeNs, final int selfTradePrevention)
     {
-        for (final PlaceOrder order : placeList.orders)
+        for (int i = 0; i < placeList.orders.length; i++)
         {
+            final PlaceOrder order = placeList.orders[i];
+            order.options = options.ofOrder(i);
             order.accountId = placeList.accountId;
             order.instrumentId = placeList.instrumentId;
             order.selfTradePrevention = selfTradePrevention(selfTradePrevention);
@@ -221,6 +234,7 @@ final class OrderCommandDecoder
         listed(order, newTrailingStop.order(), buffer);
         order.mayReuseId = Bool.TRUE.value() == newTrailingStop.mayReuseIdRaw();
         placeTrailingStop.trailingBps = newTrailingStop.trailingDelta();
+        order.options = options.ofOrder(0);
         return placeTrailingStop;
     }
 
@@ -246,6 +260,7 @@ final class OrderCommandDecoder
         cancelList.instrumentId = cancelOrderList.instrumentId();
         cancelList.listId = cancelOrderList.orderListId();
         AsciiFields.get(buffer, body + CancelOrderListDecoder.clientListIdEncodingOffset(), cancelList.clientListId);
+        cancelList.cancelId = options.cancelId();
         return cancelList;
     }
 }

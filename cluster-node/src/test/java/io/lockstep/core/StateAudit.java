@@ -5,9 +5,11 @@ import io.lockstep.core.book.ExpiryQueue;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
@@ -205,8 +207,10 @@ public final class StateAudit implements StateVisitor
             "quantity is filled or left");
         final boolean isByEarlierPrice = Side.BUY == order.side() && 0 != order.trailingBps() && !order.hasLimit() &&
             Quantities.NULL_VALUE == order.stopPriceTicks();
-        assertTrue(isByEarlierPrice || expectedHold(order) - sharedHold(order) == order.heldAmount(),
+        final long surplus = order.heldAmount() - (expectedHold(order) - sharedHold(order));
+        assertTrue(isByEarlierPrice || 0 == surplus || (surplus > 0 && mayHoldMore(order)),
             "an open order holds exactly what it may have to pay");
+        assertEquals(0, order.reachedTicks(), "no reached stop is left between commands");
         checkShown(order);
         if (order.isPending())
         {
@@ -223,11 +227,21 @@ public final class StateAudit implements StateVisitor
         counts.merge((long)order.accountIndex() << 32 | instrument.instrumentId(), 1L, Long::sum);
     }
 
+    /** An OPO list's proceeds; and for a stop buy its trailing distance, or what an amendment has rounded. */
+    private boolean mayHoldMore(final Order order)
+    {
+        final OrderLists lists = machine.state().lists;
+        return machine.featureLevel() >= 6 && (order.isPending() ?
+            lists.contingencyType(lists.listOf(order.orderId())).isSizedByProceeds() :
+            Side.BUY == order.side() && order.isWaiting() && (!order.hasLimit() || sharedHold(order) > 0));
+    }
+
     private static void checkShown(final Order order)
     {
         final boolean isIceberg = Quantities.NULL_VALUE != order.displayLots();
         assertTrue(order.isByQuote() || order.shownLots() > 0, "an open order shows something");
-        assertTrue(isIceberg ? order.shownLots() <= Math.min(order.displayLots(), order.leavesLots()) :
+        assertTrue(isIceberg && !order.isWaiting() ?
+            order.shownLots() <= Math.min(order.displayLots(), order.leavesLots()) :
             order.shownLots() == order.leavesLots(), "an iceberg shows at most its display quantity");
     }
 
@@ -325,6 +339,12 @@ public final class StateAudit implements StateVisitor
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
         assertTrue(deadlineNs > machine.nowNs(), "a countdown that has ended is gone");
+    }
+
+    @Override
+    public void onOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        assertTrue(limits.isValid(0 == instrumentId), "limits are valid");
     }
 
     @Override

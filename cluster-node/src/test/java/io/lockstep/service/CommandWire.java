@@ -19,7 +19,10 @@ import io.lockstep.core.reference.CommandTarget;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
@@ -46,10 +49,13 @@ import io.lockstep.sbe.client.NewOrderAgainEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
+import io.lockstep.sbe.client.OptionsOfOrderEncoder;
+import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
@@ -61,6 +67,7 @@ import io.lockstep.service.codec.AsciiFields;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Encodes the oracle's commands as client protocol messages. Returns each message's length, or 0 for a command that has
@@ -124,6 +131,34 @@ final class CommandWire implements CommandTarget<Integer>
     private static int code(final boolean isTrue, final boolean isKnown)
     {
         return !isKnown ? UNKNOWN_CODE : (isTrue ? Bool.TRUE : Bool.FALSE).value();
+    }
+
+    /** Puts the encoded command into an OrderOptions envelope, if it needs one. Returns the whole length. */
+    private int withOptions(final int length, final RequestId cancelId, final PlaceOrder... orders)
+    {
+        if (null == cancelId && Arrays.stream(orders).allMatch((order) -> null == order.options))
+        {
+            return length;
+        }
+
+        final byte[] command = new byte[length];
+        buffer.getBytes(0, command);
+        final OrderOptionsEncoder envelope =
+            new OrderOptionsEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(correlationId);
+        final List<OptionsOfOrderEncoder> encoders = List.of(envelope.first(), envelope.second(), envelope.third());
+        for (int i = 0; i < encoders.size(); i++)
+        {
+            final OrderOptions options =
+                i < orders.length && null != orders[i].options ? orders[i].options : new OrderOptions();
+            encoders.get(i).strategyId(options.strategyId).strategyType(options.strategyType)
+                .pegOffset((short)options.pegOffset);
+            code(encoders.get(i).offset() - BODY + OptionsOfOrderEncoder.pegPriceTypeEncodingOffset(),
+                null == options.pegPriceType ? UNKNOWN_CODE : options.pegPriceType.code());
+        }
+        AsciiFields.put(buffer, BODY + OrderOptionsEncoder.cancelClientOrderIdEncodingOffset(),
+            null == cancelId ? new RequestId() : cancelId);
+        buffer.putBytes(BODY + OrderOptionsEncoder.BLOCK_LENGTH, command);
+        return BODY + OrderOptionsEncoder.BLOCK_LENGTH + length;
     }
 
     private long changeTimeNs()
@@ -208,7 +243,7 @@ final class CommandWire implements CommandTarget<Integer>
         code(NewOrderEncoder.timeInForceEncodingOffset(), code(command.timeInForce));
         code(NewOrderEncoder.selfTradePreventionEncodingOffset(), code(command.selfTradePrevention));
         AsciiFields.put(buffer, BODY + NewOrderEncoder.clientOrderIdEncodingOffset(), command.clientOrderId);
-        return BODY + NewOrderEncoder.BLOCK_LENGTH;
+        return withOptions(BODY + NewOrderEncoder.BLOCK_LENGTH, null, command);
     }
 
     @Override
@@ -219,7 +254,7 @@ final class CommandWire implements CommandTarget<Integer>
             .requestTimeNs(changeTimeNs())
             .instrumentId(command.instrumentId);
         AsciiFields.put(buffer, BODY + CancelOrderEncoder.origClientOrderIdEncodingOffset(), command.clientOrderId);
-        return BODY + CancelOrderEncoder.BLOCK_LENGTH;
+        return withOptions(BODY + CancelOrderEncoder.BLOCK_LENGTH, command.cancelId);
     }
 
     @Override
@@ -235,7 +270,7 @@ final class CommandWire implements CommandTarget<Integer>
             .reserved(0);
         code(NewTrailingStopEncoder.selfTradePreventionEncodingOffset(), code(command.order.selfTradePrevention));
         listed(stop.order(), command.order);
-        return BODY + NewTrailingStopEncoder.BLOCK_LENGTH;
+        return withOptions(BODY + NewTrailingStopEncoder.BLOCK_LENGTH, null, command.order);
     }
 
     @Override
@@ -266,7 +301,7 @@ final class CommandWire implements CommandTarget<Integer>
         listed(list.first(), command.orders[0]);
         listed(list.second(), command.orders[1]);
         listed(list.third(), command.orders[2]);
-        return BODY + NewLinkedOrdersEncoder.BLOCK_LENGTH;
+        return withOptions(BODY + NewLinkedOrdersEncoder.BLOCK_LENGTH, null, command.orders);
     }
 
     private int newOrderList(final PlaceOrderList command)
@@ -283,7 +318,7 @@ final class CommandWire implements CommandTarget<Integer>
         AsciiFields.put(buffer, BODY + NewOrderListEncoder.clientListIdEncodingOffset(), command.clientListId);
         listed(list.first(), command.orders[0]);
         listed(list.second(), command.orders[1]);
-        return BODY + NewOrderListEncoder.BLOCK_LENGTH;
+        return withOptions(BODY + NewOrderListEncoder.BLOCK_LENGTH, null, command.orders);
     }
 
     private void listed(final ListedOrderEncoder listed, final PlaceOrder order)
@@ -306,7 +341,7 @@ final class CommandWire implements CommandTarget<Integer>
             .requestTimeNs(changeTimeNs())
             .instrumentId(command.instrumentId);
         AsciiFields.put(buffer, BODY + CancelOrderListEncoder.clientListIdEncodingOffset(), command.clientListId);
-        return BODY + CancelOrderListEncoder.BLOCK_LENGTH;
+        return withOptions(BODY + CancelOrderListEncoder.BLOCK_LENGTH, command.cancelId);
     }
 
     @Override
@@ -327,7 +362,7 @@ final class CommandWire implements CommandTarget<Integer>
         AsciiFields.put(
             buffer, BODY + ReplaceOrderEncoder.origClientOrderIdEncodingOffset(), command.target.clientOrderId);
         AsciiFields.put(buffer, BODY + ReplaceOrderEncoder.clientOrderIdEncodingOffset(), replacement.clientOrderId);
-        return BODY + ReplaceOrderEncoder.BLOCK_LENGTH;
+        return withOptions(BODY + ReplaceOrderEncoder.BLOCK_LENGTH, command.target.cancelId, replacement);
     }
 
     @Override
@@ -438,6 +473,18 @@ final class CommandWire implements CommandTarget<Integer>
             .correlationId(++correlationId).accountId(accountId)
             .ordersPer10Seconds(perTenSeconds).ordersPerDay(perDay);
         return BODY + SetOrderRatesEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    public Integer setOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        new SetOrderLimitsEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(++correlationId)
+            .instrumentId(0 == instrumentId ? SetOrderLimitsEncoder.instrumentIdNullValue() : instrumentId)
+            .maxOrders(limits.maxOrders()).maxAlgoOrders(limits.maxAlgoOrders())
+            .maxIcebergOrders(limits.maxIcebergOrders()).maxOrderLists(limits.maxOrderLists())
+            .maxAmendments(limits.maxAmendments());
+        return BODY + SetOrderLimitsEncoder.BLOCK_LENGTH;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lockstep.service;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -302,7 +304,7 @@ class DeduplicatorTest
         wire.hasChangeTimes = true;
         final List<Sent> recent = new ArrayList<>();
         int rejectedCopies = 0;
-        for (final Command command : OracleRun.commands(seed, 4_000))
+        for (final Command command : OracleRun.commands(seed, 4_000, FeatureLevel.LATEST))
         {
             final byte[] message = new byte[command.sendTo(wire)];
             wire.buffer.getBytes(0, message);
@@ -313,7 +315,7 @@ class DeduplicatorTest
                 (old) -> old.timeNs < service.core.nowNs() - VerdictStore.RETENTION_NS || recent.size() > 300);
             // The workload has copies of its own, whose verdicts may be about to expire.
             if (hasIdentity(message) && RejectCode.NOT_INITIALISED != code &&
-                CopyReportDecoder.TEMPLATE_ID != templateId(service.egress.replies.get(0)))
+                !isAnsweredAsCopy())
             {
                 recent.add(new Sent(sent, code, service.core.nowNs(), command));
             }
@@ -329,6 +331,12 @@ class DeduplicatorTest
         assertTrue(rejectedCopies > 500, "copies of rejected commands: " + rejectedCopies);
     }
 
+    private boolean isAnsweredAsCopy()
+    {
+        return CopyReportDecoder.TEMPLATE_ID == templateId(service.egress.replies.get(0)) ||
+            CommandResultDecoder.TEMPLATE_ID == templateId(last()) && Bool.TRUE == result().duplicate();
+    }
+
     private record Sent(byte[] message, RejectCode code, long timeNs, Command command)
     {
     }
@@ -341,8 +349,12 @@ class DeduplicatorTest
             return false;
         }
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
-        final DeduplicationRule identity =
-            DeduplicationRule.of(CommandKind.of(new MessageHeaderDecoder().wrap(buffer, 0).templateId()));
+        final CommandKind kind = CommandKind.of(new MessageHeaderDecoder().wrap(buffer, 0).templateId());
+        if (CommandKind.ORDER_OPTIONS == kind)
+        {
+            return hasIdentity(Arrays.copyOfRange(message, HEADER + kind.blockLength, message.length));
+        }
+        final DeduplicationRule identity = DeduplicationRule.of(kind);
         return DeduplicationRule.Scope.ADMINISTRATION == identity.scope() ||
             (DeduplicationRule.Scope.NONE != identity.scope() &&
             buffer.getLong(HEADER + identity.requestTimeOffset()) > 0);

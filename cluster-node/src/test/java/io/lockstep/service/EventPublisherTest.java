@@ -5,6 +5,7 @@ import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
@@ -112,7 +113,7 @@ class EventPublisherTest
         overZeros.channel.filler = 0;
         final CommandWire wire = new CommandWire();
         final Set<Integer> templateIds = new TreeSet<>();
-        for (final Command command : OracleRun.commands(1, 6_000))
+        for (final Command command : OracleRun.commands(1, 6_000, FeatureLevel.LATEST))
         {
             final int length = command.sendTo(wire);
             give(overZeros, wire, length, command.timestampNs());
@@ -126,7 +127,7 @@ class EventPublisherTest
             assertArrayEquals(event, overOthers.channel.event(i), "template " + templateId);
         }
         assertEquals(
-            IntStream.concat(IntStream.rangeClosed(1, 21), IntStream.of(30, 31)).boxed().toList(),
+            IntStream.concat(IntStream.rangeClosed(1, 21), IntStream.of(30, 31, 33, 34, 35, 36, 37)).boxed().toList(),
             List.copyOf(templateIds), "templates covered");
     }
 

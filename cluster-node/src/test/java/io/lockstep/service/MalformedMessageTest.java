@@ -1,8 +1,11 @@
 package io.lockstep.service;
 
+import io.lockstep.core.command.OrderReference;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceQueryEncoder;
@@ -98,6 +101,10 @@ class MalformedMessageTest
         put(messages, wire, wire.takeStateHash());
         put(messages, wire, wire.setOrderRates(100, 10, 1_000));
         put(messages, wire, wire.haltTrading());
+        put(messages, wire, wire.setOrderLimits(0, new OrderLimits(100, 10, 10, 10, 0)));
+        final OrderReference cancel = new OrderReference();
+        cancel.cancelId = new RequestId().set("cancel");
+        put(messages, wire, wire.cancelOrder(cancel));
         final byte[] genesis = new byte[HEADER + GenesisEncoder.BLOCK_LENGTH];
         new GenesisEncoder().wrapAndApplyHeader(new UnsafeBuffer(genesis), 0, new MessageHeaderEncoder())
             .correlationId(1).chainId(ServiceFixture.CHAIN_ID);

@@ -25,6 +25,7 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -325,8 +326,8 @@ class OrderLifeTest
         service.send(seller, length);
         final List<UnsafeBuffer> events = events();
         assertEquals(
-            List.of(OrderAcceptedDecoder.TEMPLATE_ID, OrderClosedDecoder.TEMPLATE_ID,
-                OrderReducedDecoder.TEMPLATE_ID), templateIds(events));
+            List.of(OrderAcceptedDecoder.TEMPLATE_ID, SelfTradePreventedDecoder.TEMPLATE_ID,
+                OrderClosedDecoder.TEMPLATE_ID, OrderReducedDecoder.TEMPLATE_ID), templateIds(events));
         final List<ExecutionReportDecoder> reports = service.egress.reportsTo(seller);
         assertReport(reports.get(1), ExecType.EXPIRED, OrderStatus.EXPIRED, CloseReason.SELF_TRADE, true);
         assertReport(reports.get(2), ExecType.REPLACED, OrderStatus.NEW, CloseReason.SELF_TRADE, true);

@@ -2,6 +2,7 @@ package io.lockstep.service;
 
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.testing.TestClient;
 
 import java.util.List;
@@ -20,7 +21,7 @@ public final class RandomCommands
      */
     public RandomCommands(final long seed, final int count)
     {
-        commands = OracleRun.commands(seed, count);
+        commands = OracleRun.commands(seed, count, FeatureLevel.LATEST);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.lockstep.service;
 
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -69,7 +70,7 @@ class ReplicaSimulationTest
         random = new SplittableRandom(seed);
         final Replica[] others = {new Replica(sessions), new Replica(sessions)};
         final int[] compared = new int[others.length];
-        for (final Command command : OracleRun.commands(seed, COMMANDS))
+        for (final Command command : OracleRun.commands(seed, COMMANDS, FeatureLevel.LATEST))
         {
             append(command);
             for (int i = 0; i < others.length; i++)

@@ -16,6 +16,8 @@ class WireCodesTest
         {io.lockstep.core.types.AccountStatus.class, io.lockstep.sbe.common.AccountStatus.class},
         {io.lockstep.core.types.BalanceReason.class, io.lockstep.sbe.common.BalanceReason.class},
         {io.lockstep.core.types.CloseReason.class, io.lockstep.sbe.common.CloseReason.class},
+        {io.lockstep.core.types.ContingencyType.class, io.lockstep.sbe.common.ContingencyType.class},
+        {io.lockstep.core.types.PegPriceType.class, io.lockstep.sbe.common.PegPriceType.class},
         {io.lockstep.core.types.InstrumentStatus.class, io.lockstep.sbe.common.InstrumentStatus.class},
         {io.lockstep.core.types.OrderStatus.class, io.lockstep.sbe.common.OrderStatus.class},
         {io.lockstep.core.types.OrderType.class, io.lockstep.sbe.common.OrderType.class},

@@ -4,7 +4,6 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-import javax.xml.parsers.DocumentBuilderFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,11 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * Enforces decision 12: a new command field is appended with {@code sinceVersion}, and does not get a copy of the
+ * Enforces decision 12: a new command field goes into an envelope, and does not get a copy of the
  * message.
  */
 class CommandCopiesTest
@@ -52,8 +52,8 @@ class CommandCopiesTest
         copies.keySet().removeAll(RELEASED_COPIES);
         copies.keySet().removeAll(DISTINCT_OPERATIONS);
 
-        assertEquals(Map.of(), copies, "append the new fields to the original with sinceVersion; see " +
-            "docs/internals/decisions/0012-new-fields-by-since-version.md");
+        assertEquals(Map.of(), copies, "put the new fields into an envelope; see " +
+            "docs/internals/decisions/0012-new-fields-in-envelopes.md");
     }
 
     @Test

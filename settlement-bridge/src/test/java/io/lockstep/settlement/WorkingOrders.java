@@ -3,10 +3,12 @@ package io.lockstep.settlement;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.OrderListCreatedEncoder;
+import io.lockstep.sbe.event.OrderOptionsSetEncoder;
 import io.lockstep.sbe.event.OrderPendingEncoder;
 import io.lockstep.sbe.event.OrderRenamedEncoder;
 import io.lockstep.settlement.EventStreamFixture.Order;
@@ -100,5 +102,15 @@ public final class WorkingOrders
         stream.nextOrderId = orderId;
         stream.accept(order.accountId, order.side, OrderType.LIMIT_MAKER, order.price, order.quantity, NONE, NONE);
         stream.nextOrderId = nextOrderId;
+    }
+
+    /** Gives the order that is placed next every option. */
+    public static void options(final EventStreamFixture stream, final long accountId)
+    {
+        final OrderOptionsSetEncoder options = new OrderOptionsSetEncoder()
+            .wrapAndApplyHeader(stream.buffer, 0, stream.header)
+            .orderId(stream.nextOrderId).accountId(accountId).strategyId(42).instrumentId(1).strategyType(1_000_000)
+            .pegPriceType(PegPriceType.PRIMARY_PEG).pegOffset((short)1);
+        stream.more().end(options.encodedLength(), options.eventHeader());
     }
 }

@@ -9,6 +9,7 @@ import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -38,6 +39,7 @@ final class AdminEncoder
     private final HaltTradingEncoder haltTrading = new HaltTradingEncoder();
     private final SetFeesEncoder setFees = new SetFeesEncoder();
     private final SetOrderRatesEncoder setOrderRates = new SetOrderRatesEncoder();
+    private final SetOrderLimitsEncoder setOrderLimits = new SetOrderLimitsEncoder();
     private final StateHashRequestEncoder stateHashRequest = new StateHashRequestEncoder();
     private final SettlementAckEncoder settlementAck = new SettlementAckEncoder();
     private final Conversation target;
@@ -202,6 +204,32 @@ final class AdminEncoder
             .ordersPer10Seconds(ordersPer10Seconds)
             .ordersPerDay(ordersPerDay);
         return MessageHeaderEncoder.ENCODED_LENGTH + setOrderRates.encodedLength();
+    }
+
+    int setOrderLimits(
+        final int instrumentId,
+        final int maxOrders,
+        final int maxAlgoOrders,
+        final int maxIcebergOrders,
+        final int maxOrderLists,
+        final int maxAmendments)
+    {
+        Arguments.range("instrumentId", instrumentId, 0, Integer.MAX_VALUE);
+        Arguments.range("maxOrders", maxOrders, 0, Integer.MAX_VALUE);
+        Arguments.range("maxAlgoOrders", maxAlgoOrders, 0, Integer.MAX_VALUE);
+        Arguments.range("maxIcebergOrders", maxIcebergOrders, 0, Integer.MAX_VALUE);
+        Arguments.range("maxOrderLists", maxOrderLists, 0, Integer.MAX_VALUE);
+        Arguments.range("maxAmendments", maxAmendments, 0, Integer.MAX_VALUE);
+
+        setOrderLimits.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            .correlationId(target.correlationId())
+            .instrumentId(0 == instrumentId ? SetOrderLimitsEncoder.instrumentIdNullValue() : instrumentId)
+            .maxOrders(maxOrders)
+            .maxAlgoOrders(maxAlgoOrders)
+            .maxIcebergOrders(maxIcebergOrders)
+            .maxOrderLists(maxOrderLists)
+            .maxAmendments(maxAmendments);
+        return MessageHeaderEncoder.ENCODED_LENGTH + setOrderLimits.encodedLength();
     }
 
     int stateHashRequest()

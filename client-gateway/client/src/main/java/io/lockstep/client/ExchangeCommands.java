@@ -28,6 +28,7 @@ import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
@@ -48,8 +49,8 @@ import java.util.function.ToLongFunction;
  * A resend must not undo a later command. The exchange deduplicates orders and money movements by their ids. Commands
  * that overwrite state have no such id, so only one of them is in flight at a time. While {@link #massCancel} or {@link
  * #updateAccount} awaits its response, the account's orders are back pressured. While {@link #setInstrumentStatus},
- * {@link #setFees} or {@link #setOrderRates} awaits its response, further calls of these three methods and of {@link
- * #haltTrading} are back pressured.
+ * {@link #setFees}, {@link #setOrderRates} or {@link #setOrderLimits} awaits its response, further calls of these four
+ * methods and of {@link #haltTrading} are back pressured.
  */
 public abstract class ExchangeCommands
 {
@@ -183,9 +184,26 @@ public abstract class ExchangeCommands
     public final long cancelOrder(
         final long accountId, final int instrumentId, final long orderId, final CharSequence origClientOrderId)
     {
+        return cancelOrder(accountId, instrumentId, orderId, origClientOrderId, null);
+    }
+
+    /**
+     * Like {@link #cancelOrder(long, int, long, CharSequence)}, with an id for the cancel itself.
+     *
+     * @param cancelClientOrderId recorded in a CancelRequested event, which needs feature level 6; may be null.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long cancelOrder(
+        final long accountId,
+        final int instrumentId,
+        final long orderId,
+        final CharSequence origClientOrderId,
+        final CharSequence cancelClientOrderId)
+    {
         return tracker.sendOrder(
             CancelOrderEncoder.TEMPLATE_ID,
-            orders.cancelOrder(requestTimeNs(), accountId, instrumentId, orderId, origClientOrderId), accountId);
+            orders.cancelOrder(
+                requestTimeNs(), accountId, instrumentId, orderId, origClientOrderId, cancelClientOrderId), accountId);
     }
 
     /**
@@ -242,9 +260,26 @@ public abstract class ExchangeCommands
     public final long cancelOrderList(
         final long accountId, final int instrumentId, final long orderListId, final CharSequence clientListId)
     {
+        return cancelOrderList(accountId, instrumentId, orderListId, clientListId, null);
+    }
+
+    /**
+     * Like {@link #cancelOrderList(long, int, long, CharSequence)}, with an id for the cancel itself.
+     *
+     * @param cancelClientOrderId recorded in a CancelRequested event, which needs feature level 6; may be null.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long cancelOrderList(
+        final long accountId,
+        final int instrumentId,
+        final long orderListId,
+        final CharSequence clientListId,
+        final CharSequence cancelClientOrderId)
+    {
         return tracker.sendOrder(
             CancelOrderListEncoder.TEMPLATE_ID,
-            orders.cancelOrderList(requestTimeNs(), accountId, instrumentId, orderListId, clientListId), accountId);
+            orders.cancelOrderList(
+                requestTimeNs(), accountId, instrumentId, orderListId, clientListId, cancelClientOrderId), accountId);
     }
 
     /**
@@ -686,6 +721,31 @@ public abstract class ExchangeCommands
     {
         return tracker.sendExclusive(
             SetOrderRatesEncoder.TEMPLATE_ID, admin.setOrderRates(accountId, ordersPer10Seconds, ordersPerDay),
+            Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Limits the open orders of each account, and the amendments of an order. Sets all five limits; 0 is unlimited.
+     * Needs feature level 6.
+     *
+     * @param instrumentId 0 for the limits over all instruments.
+     * @param maxOrders over all instruments only; an instrument has {@link InstrumentRequest#maxOpenOrders}.
+     * @param maxAlgoOrders stop-loss and take-profit orders.
+     * @param maxAmendments for one instrument only.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setOrderLimits(
+        final int instrumentId,
+        final int maxOrders,
+        final int maxAlgoOrders,
+        final int maxIcebergOrders,
+        final int maxOrderLists,
+        final int maxAmendments)
+    {
+        return tracker.sendExclusive(
+            SetOrderLimitsEncoder.TEMPLATE_ID,
+            admin.setOrderLimits(
+                instrumentId, maxOrders, maxAlgoOrders, maxIcebergOrders, maxOrderLists, maxAmendments),
             Conversation.ADMINISTRATION);
     }
 

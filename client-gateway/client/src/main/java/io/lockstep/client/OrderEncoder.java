@@ -24,7 +24,7 @@ import io.lockstep.sbe.common.TimeInForce;
 
 /**
  * Validates and encodes order commands into the next slot of the {@link Conversation}. Every field is written, so
- * slots can be reused. Each method returns the encoded length, including the message header. Allocation-free, not
+ * slots can be reused. Each method returns the encoded length, including all headers. Allocation-free, not
  * thread-safe.
  */
 final class OrderEncoder
@@ -44,10 +44,12 @@ final class OrderEncoder
     private final CancelAllAfterEncoder cancelAllAfter = new CancelAllAfterEncoder();
     private final OrderQueryEncoder orderQuery = new OrderQueryEncoder();
     private final Conversation target;
+    private final OptionsEncoder options;
 
     OrderEncoder(final Conversation target)
     {
         this.target = target;
+        options = new OptionsEncoder(target);
     }
 
     int newOrder(final long requestTimeNs, final OrderRequest request)
@@ -60,7 +62,8 @@ final class OrderEncoder
         Arguments.given("selfTradePrevention", request.selfTradePrevention, null);
         Arguments.requestId("clientOrderId", request.clientOrderId);
 
-        newOrder.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+        final int optionsLength = options.ofOrder(request, null);
+        newOrder.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
             .correlationId(target.correlationId())
             .accountId(request.accountId)
             .price(request.price)
@@ -76,7 +79,7 @@ final class OrderEncoder
             .timeInForce(request.timeInForce)
             .selfTradePrevention(request.selfTradePrevention)
             .clientOrderId(request.clientOrderId);
-        return MessageHeaderEncoder.ENCODED_LENGTH + newOrder.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + newOrder.encodedLength();
     }
 
     int newOrderList(final long requestTimeNs, final OrderListRequest request)
@@ -93,7 +96,8 @@ final class OrderEncoder
             return newLinkedOrders(requestTimeNs, request);
         }
 
-        newOrderList.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+        final int optionsLength = options.ofList(request);
+        newOrderList.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
             .correlationId(target.correlationId())
             .accountId(request.accountId)
             .requestTimeNs(requestTimeNs)
@@ -104,16 +108,17 @@ final class OrderEncoder
             .clientListId(request.clientListId);
         listed(newOrderList.first(), request.first);
         listed(newOrderList.second(), request.second);
-        return MessageHeaderEncoder.ENCODED_LENGTH + newOrderList.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + newOrderList.encodedLength();
     }
 
     private int newLinkedOrders(final long requestTimeNs, final OrderListRequest request)
     {
-        if (ContingencyType.OTOCO == request.contingencyType)
+        if (request.hasThird())
         {
             checkListed("third.", request.third);
         }
-        newLinkedOrders.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+        final int optionsLength = options.ofList(request);
+        newLinkedOrders.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
             .correlationId(target.correlationId())
             .accountId(request.accountId)
             .requestTimeNs(requestTimeNs)
@@ -128,7 +133,7 @@ final class OrderEncoder
         listed(newLinkedOrders.first(), request.first);
         listed(newLinkedOrders.second(), request.second);
         listed(newLinkedOrders.third(), request.third);
-        return MessageHeaderEncoder.ENCODED_LENGTH + newLinkedOrders.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + newLinkedOrders.encodedLength();
     }
 
     int newTrailingStop(
@@ -139,7 +144,8 @@ final class OrderEncoder
         Arguments.given("selfTradePrevention", request.selfTradePrevention, null);
         checkListed("", request);
 
-        newTrailingStop.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+        final int optionsLength = options.ofOrder(request, null);
+        newTrailingStop.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
             .correlationId(target.correlationId())
             .accountId(request.accountId)
             .requestTimeNs(requestTimeNs)
@@ -149,7 +155,7 @@ final class OrderEncoder
             .mayReuseId(mayReuseId ? Bool.TRUE : Bool.FALSE)
             .reserved(0);
         listed(newTrailingStop.order(), request);
-        return MessageHeaderEncoder.ENCODED_LENGTH + newTrailingStop.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + newTrailingStop.encodedLength();
     }
 
     private static void checkListed(final String prefix, final OrderRequest order)
@@ -181,20 +187,22 @@ final class OrderEncoder
         final long accountId,
         final int instrumentId,
         final long orderListId,
-        final CharSequence clientListId)
+        final CharSequence clientListId,
+        final CharSequence cancelId)
     {
         Arguments.id("accountId", accountId);
         Arguments.id("instrumentId", instrumentId);
         final boolean isById = reference("orderListId", orderListId, "clientListId", clientListId);
 
-        cancelOrderList.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+        final int optionsLength = options.ofCancel(cancelId);
+        cancelOrderList.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
             .correlationId(target.correlationId())
             .accountId(accountId)
             .orderListId(isById ? orderListId : CancelOrderListEncoder.orderListIdNullValue())
             .requestTimeNs(requestTimeNs)
             .instrumentId(instrumentId)
             .clientListId(orEmpty(clientListId));
-        return MessageHeaderEncoder.ENCODED_LENGTH + cancelOrderList.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + cancelOrderList.encodedLength();
     }
 
     int newOrderAgain(final long requestTimeNs, final OrderRequest request)
@@ -209,20 +217,22 @@ final class OrderEncoder
         final long accountId,
         final int instrumentId,
         final long orderId,
-        final CharSequence origClientOrderId)
+        final CharSequence origClientOrderId,
+        final CharSequence cancelId)
     {
         Arguments.id("accountId", accountId);
         Arguments.id("instrumentId", instrumentId);
         final boolean isById = orderReference(orderId, "origClientOrderId", origClientOrderId);
 
-        cancelOrder.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+        final int optionsLength = options.ofCancel(cancelId);
+        cancelOrder.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
             .correlationId(target.correlationId())
             .accountId(accountId)
             .orderId(isById ? orderId : CancelOrderEncoder.orderIdNullValue())
             .requestTimeNs(requestTimeNs)
             .instrumentId(instrumentId)
             .origClientOrderId(orEmpty(origClientOrderId));
-        return MessageHeaderEncoder.ENCODED_LENGTH + cancelOrder.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + cancelOrder.encodedLength();
     }
 
     int replaceOrder(final long requestTimeNs, final ReplaceRequest request)
@@ -235,7 +245,8 @@ final class OrderEncoder
         Arguments.given("selfTradePrevention", request.selfTradePrevention, null);
         Arguments.requestId("clientOrderId", request.clientOrderId);
 
-        replaceOrder.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+        final int optionsLength = options.ofOrder(request.options, request.cancelClientOrderId);
+        replaceOrder.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
             .correlationId(target.correlationId())
             .accountId(request.accountId)
             .orderId(isById ? request.orderId : ReplaceOrderEncoder.orderIdNullValue())
@@ -248,7 +259,7 @@ final class OrderEncoder
             .selfTradePrevention(request.selfTradePrevention)
             .origClientOrderId(orEmpty(request.origClientOrderId))
             .clientOrderId(request.clientOrderId);
-        return MessageHeaderEncoder.ENCODED_LENGTH + replaceOrder.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + replaceOrder.encodedLength();
     }
 
     int amendOrder(

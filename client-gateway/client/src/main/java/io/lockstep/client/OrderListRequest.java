@@ -57,7 +57,10 @@ public final class OrderListRequest
         return this;
     }
 
-    /** Sets the list type. Default: OCO. */
+    /**
+     * Sets the list type. Default: OCO. OPO and OPOCO are as OTO and OTOCO, but their pending orders have no quantity:
+     * they sell what the working order has bought.
+     */
     public OrderListRequest contingencyType(final ContingencyType contingencyType)
     {
         this.contingencyType = contingencyType;
@@ -83,7 +86,7 @@ public final class OrderListRequest
 
     /**
      * Returns the first order, for the caller to fill in. In an OCO it is the take-profit leg: LIMIT_MAKER, TAKE_PROFIT
-     * or TAKE_PROFIT_LIMIT. In an OTO or OTOCO it is the working order: LIMIT or LIMIT_MAKER.
+     * or TAKE_PROFIT_LIMIT. In other lists it is the working order: LIMIT or LIMIT_MAKER.
      */
     public OrderRequest first()
     {
@@ -100,7 +103,7 @@ public final class OrderListRequest
         return second;
     }
 
-    /** Returns the third order, for the caller to fill in. Only an OTOCO has one: the stop-loss leg. */
+    /** Returns the third order, for the caller to fill in. Only an OTOCO or OPOCO has one: the stop-loss leg. */
     public OrderRequest third()
     {
         return third;
@@ -122,6 +125,11 @@ public final class OrderListRequest
     boolean isPlainPair()
     {
         return ContingencyType.OCO == contingencyType && 0 == (firstTrailingDelta | secondTrailingDelta);
+    }
+
+    boolean hasThird()
+    {
+        return ContingencyType.OTOCO == contingencyType || ContingencyType.OPOCO == contingencyType;
     }
 
     public ContingencyType contingencyType()

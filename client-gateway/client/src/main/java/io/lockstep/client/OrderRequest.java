@@ -2,6 +2,7 @@ package io.lockstep.client;
 
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -31,6 +32,10 @@ public final class OrderRequest
     long displayQuantity;
     long expireTimeNs;
     CharSequence clientOrderId;
+    long strategyId;
+    int strategyType;
+    PegPriceType pegPriceType;
+    int pegOffset;
 
     /** Creates an empty request; see {@link #reset()}. */
     public OrderRequest()
@@ -54,7 +59,9 @@ public final class OrderRequest
         displayQuantity = NULL_VALUE;
         expireTimeNs = NULL_VALUE;
         clientOrderId = null;
-        return this;
+        strategyId = NULL_VALUE;
+        strategyType = 0;
+        return peg(PegPriceType.NONE, 0);
     }
 
     /** Sets the account: 1 to 2^53 - 1. */
@@ -152,6 +159,61 @@ public final class OrderRequest
     {
         this.clientOrderId = clientOrderId;
         return this;
+    }
+
+    /** Sets a tag of the client, which the order's events carry. Needs feature level 6. */
+    public OrderRequest strategyId(final long strategyId)
+    {
+        this.strategyId = strategyId;
+        return this;
+    }
+
+    /** Sets a second tag of the client; 0 for none. Needs feature level 6. */
+    public OrderRequest strategyType(final int strategyType)
+    {
+        this.strategyType = strategyType;
+        return this;
+    }
+
+    /**
+     * Takes the limit price from the book when the order starts to work. Omit the price. Needs feature level 6.
+     *
+     * @param offsetLevels how many price levels behind the best price: 0 to 100.
+     */
+    public OrderRequest peg(final PegPriceType type, final int offsetLevels)
+    {
+        pegPriceType = type;
+        pegOffset = offsetLevels;
+        return this;
+    }
+
+    /** {@return the tag, or {@link #NULL_VALUE}} */
+    public long strategyId()
+    {
+        return strategyId;
+    }
+
+    /** {@return the second tag, or 0} */
+    public int strategyType()
+    {
+        return strategyType;
+    }
+
+    /** {@return the peg; NONE for an order that is not pegged} */
+    public PegPriceType pegPriceType()
+    {
+        return pegPriceType;
+    }
+
+    public int pegOffset()
+    {
+        return pegOffset;
+    }
+
+    /** Whether the order needs the OrderOptions envelope. */
+    boolean hasOptions()
+    {
+        return NULL_VALUE != strategyId || 0 != strategyType || PegPriceType.NONE != pegPriceType || 0 != pegOffset;
     }
 
     public long accountId()

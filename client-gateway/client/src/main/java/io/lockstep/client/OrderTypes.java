@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.OrderReducedDecoder;
 
 /** The properties that follow from an order's type. Events omit them, so every consumer derives them here. */
 public final class OrderTypes
@@ -15,6 +16,14 @@ public final class OrderTypes
     public static OrderStatus acceptedStatus(final OrderType orderType)
     {
         return isConditional(orderType) ? OrderStatus.PENDING_TRIGGER : OrderStatus.NEW;
+    }
+
+    /** Returns the status of an order that an OrderReduced event has reduced. */
+    public static OrderStatus reducedStatus(final OrderReducedDecoder event)
+    {
+        // The field has the status of an order that is not yet working, and otherwise the code of NEW.
+        return event.quantity() == event.leavesQuantity() ?
+            OrderStatus.get((short)event.reserved()) : OrderStatus.PARTIALLY_FILLED;
     }
 
     /** Returns true for the stop-loss and take-profit types, which wait for a stop price before they trade. */

@@ -13,8 +13,8 @@ import java.util.Arrays;
 final class PendingCommands
 {
     static final int NULL_SLOT = -1;
-    /** Fits the longest command with its idempotency and audit envelopes. */
-    static final int SLOT_LENGTH = 576;
+    /** Fits the longest command with all its envelopes. */
+    static final int SLOT_LENGTH = 704;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final int capacity;

@@ -23,6 +23,10 @@ public final class ReplaceRequest
     long price;
     long quantity;
     CharSequence clientOrderId;
+    CharSequence cancelClientOrderId;
+
+    /** Only its options are used. */
+    final OrderRequest options = new OrderRequest();
 
     /** Creates an empty request; see {@link #reset()}. */
     public ReplaceRequest()
@@ -43,6 +47,8 @@ public final class ReplaceRequest
         price = 0;
         quantity = 0;
         clientOrderId = null;
+        cancelClientOrderId = null;
+        options.reset();
         return this;
     }
 
@@ -60,6 +66,7 @@ public final class ReplaceRequest
         price = order.price;
         quantity = order.quantity;
         clientOrderId = order.clientOrderId;
+        options.strategyId(order.strategyId).strategyType(order.strategyType);
         return this;
     }
 
@@ -133,6 +140,13 @@ public final class ReplaceRequest
     public ReplaceRequest clientOrderId(final CharSequence clientOrderId)
     {
         this.clientOrderId = clientOrderId;
+        return this;
+    }
+
+    /** Gives the cancel of the old order an id of its own, which the events carry. Needs feature level 6. */
+    public ReplaceRequest cancelClientOrderId(final CharSequence cancelClientOrderId)
+    {
+        this.cancelClientOrderId = cancelClientOrderId;
         return this;
     }
 }

@@ -1,10 +1,12 @@
 package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
@@ -15,14 +17,18 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
@@ -68,6 +74,11 @@ public final class EventDispatcher
             case OrderRenamedDecoder.TEMPLATE_ID -> listener.onOrderRenamed(view.renamed());
             case OrderFollowingDecoder.TEMPLATE_ID -> listener.onOrderFollowing(view.following());
             case CommandAttributedDecoder.TEMPLATE_ID -> listener.onCommandAttributed(view.attribution());
+            case OrderOptionsSetDecoder.TEMPLATE_ID -> listener.onOrderOptionsSet(view.options());
+            case OrderPeggedDecoder.TEMPLATE_ID -> listener.onOrderPegged(view.pegged());
+            case SelfTradePreventedDecoder.TEMPLATE_ID -> listener.onSelfTradePrevented(view.prevented());
+            case CancelRequestedDecoder.TEMPLATE_ID -> listener.onCancelRequested(view.cancelRequested());
+            case OrderLimitsChangedDecoder.TEMPLATE_ID -> listener.onOrderLimitsChanged(view.orderLimits());
             default -> throw new IllegalStateException("no listener method for event template " + view.templateId());
         }
     }

@@ -4,6 +4,7 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
@@ -14,14 +15,18 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
@@ -79,4 +84,14 @@ public interface EventListener
     void onOrderFollowing(OrderFollowingDecoder event);
 
     void onCommandAttributed(CommandAttributedDecoder event);
+
+    void onOrderOptionsSet(OrderOptionsSetDecoder event);
+
+    void onOrderPegged(OrderPeggedDecoder event);
+
+    void onSelfTradePrevented(SelfTradePreventedDecoder event);
+
+    void onCancelRequested(CancelRequestedDecoder event);
+
+    void onOrderLimitsChanged(OrderLimitsChangedDecoder event);
 }

@@ -3,11 +3,13 @@ package io.lockstep.projection;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
@@ -19,14 +21,18 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
@@ -45,6 +51,17 @@ public final class OrderProjection implements EventListener
     /** The id range of the latest list's orders: {@code listId} inclusive to {@code listEndId} exclusive. */
     private long listId;
     private long listEndId;
+
+    /** The latest options, which precede the first event of their order. */
+    private OrderExtras options;
+    private long optionsOrderId;
+
+    /** The id of the latest cancel that had one, and the first event of its command. */
+    private String cancelId;
+    private long cancelEventSeq = OrderState.NONE;
+
+    /** The latest order that closed for a reason of its own. The other orders of its list close next. */
+    private long closedOrderId;
 
     public OrderProjection(final OrderListener listener)
     {
@@ -82,6 +99,53 @@ public final class OrderProjection implements EventListener
     }
 
     @Override
+    public void onOrderOptionsSet(final OrderOptionsSetDecoder event)
+    {
+        options = OrderExtras.of(event);
+        optionsOrderId = event.orderId();
+    }
+
+    /** The listener is notified at the OrderTriggered event that follows. */
+    @Override
+    public void onOrderPegged(final OrderPeggedDecoder event)
+    {
+        final OrderView order = orders.get(event.orderId());
+        if (null != order)
+        {
+            order.resolve(event.price(), order.quantity());
+        }
+    }
+
+    @Override
+    public void onCancelRequested(final CancelRequestedDecoder event)
+    {
+        cancelId = event.cancelClientOrderId();
+        cancelEventSeq = commandOf(event.eventHeader());
+    }
+
+    /** The listener is notified at the OrderReduced and OrderClosed events that follow. */
+    @Override
+    public void onSelfTradePrevented(final SelfTradePreventedDecoder event)
+    {
+        if (SelfTradePrevention.EXPIRE_MAKER != event.selfTradePrevention())
+        {
+            prevent(orders.get(event.takerOrderId()), event.eventHeader());
+        }
+        if (SelfTradePrevention.EXPIRE_TAKER != event.selfTradePrevention())
+        {
+            prevent(orders.get(event.makerOrderId()), event.eventHeader());
+        }
+    }
+
+    private static void prevent(final OrderView order, final EventHeaderDecoder header)
+    {
+        if (null != order)
+        {
+            order.extras(order.extras().preventedBy(header.eventSeq()));
+        }
+    }
+
+    @Override
     public void onOrderPending(final OrderPendingDecoder event)
     {
         final OrderView order = new OrderView(new OrderTerms(
@@ -104,6 +168,10 @@ public final class OrderProjection implements EventListener
             event.quantity(), event.quoteQuantity(), event.stopPrice(), event.displayQuantity(), event.expireTimeNs(),
             event.side(), event.orderType(), event.timeInForce(), event.selfTradePrevention(), timeNs,
             OrderView.NO_ORDER));
+        if (null != pending)
+        {
+            pending.resolve(event.price(), event.quantity());
+        }
         order.accept(timeNs);
         if (!order.isConditional())
         {
@@ -195,8 +263,7 @@ public final class OrderProjection implements EventListener
         {
             final long before = old.displayedQuantity();
             old.close(OrderStatus.CANCELED, CloseReason.REPLACED);
-            update(old, before, event.eventHeader());
-            listener.onChanged(old, OrderChange.ENDED);
+            end(old, before, event.eventHeader());
         }
         final long timeNs = event.eventHeader().clusterTimeNs();
         final OrderView order = new OrderView(new OrderTerms(
@@ -215,9 +282,16 @@ public final class OrderProjection implements EventListener
         if (null != order)
         {
             final long before = order.displayedQuantity();
+            if (CloseReason.ORDER_LIST != event.closeReason())
+            {
+                closedOrderId = order.orderId();
+            }
+            else if (OrderStatus.PENDING_NEW == order.status() && closedOrderId == order.orderListId())
+            {
+                order.extras(order.extras().closedWhilePending());
+            }
             order.close(event);
-            update(order, before, event.eventHeader());
-            listener.onChanged(order, OrderStatus.FILLED == order.status() ? OrderChange.COMPLETED : OrderChange.ENDED);
+            end(order, before, event.eventHeader());
         }
         else if (null != taker && taker.orderId() == event.orderId())
         {
@@ -264,10 +338,25 @@ public final class OrderProjection implements EventListener
         {
             order.join(listId);
         }
+        if (order.orderId() == optionsOrderId)
+        {
+            order.extras(options);
+        }
         orders.add(order);
         listener.onOpened(order);
         update(order, 0, header);
         listener.onChanged(order, OrderChange.ACCEPTED);
+    }
+
+    private void end(final OrderView order, final long displayedBefore, final EventHeaderDecoder header)
+    {
+        if (OrderStatus.CANCELED == order.status() && cancelEventSeq == commandOf(header))
+        {
+            order.cancelClientOrderId(cancelId);
+        }
+        update(order, displayedBefore, header);
+        listener.onChanged(order, OrderStatus.FILLED == order.status() ? OrderChange.COMPLETED : OrderChange.ENDED);
+        order.cancelClientOrderId("");
     }
 
     private void update(final OrderView order, final long displayedBefore, final EventHeaderDecoder header)
@@ -348,6 +437,11 @@ public final class OrderProjection implements EventListener
 
     @Override
     public void onCommandAttributed(final CommandAttributedDecoder event)
+    {
+    }
+
+    @Override
+    public void onOrderLimitsChanged(final OrderLimitsChangedDecoder event)
     {
     }
 }

@@ -78,6 +78,30 @@ public interface OrderState
         return NONE;
     }
 
+    default OrderExtras extras()
+    {
+        return OrderExtras.NONE;
+    }
+
+    /** The quantity before self-trade prevention reduced the order, or {@link #NONE}. */
+    default long originalQuantity()
+    {
+        return NONE == quantity() ? NONE : quantity() + extras().decrementedQuantity();
+    }
+
+    /** The quantity that the order has lost to self-trade prevention; 0 for an order by quote quantity. */
+    default long preventedQuantity()
+    {
+        final boolean isExpired = CloseReason.SELF_TRADE == closeReason() && NONE != quantity();
+        return extras().decrementedQuantity() + (isExpired ? quantity() - cumQuantity() : 0);
+    }
+
+    /** The cancel's own id, if the event being reported closed the order for such a cancel; otherwise empty. */
+    default String cancelClientOrderId()
+    {
+        return "";
+    }
+
     /** The Binance API's name for an order status. */
     static String statusName(final OrderStatus status, final CloseReason closeReason)
     {

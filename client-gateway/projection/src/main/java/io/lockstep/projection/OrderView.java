@@ -69,6 +69,8 @@ public final class OrderView implements OrderState
         private long trailingTimeNs = NONE;
         private int trailingDelta;
         private String oldClientOrderId = "";
+        private String cancelClientOrderId = "";
+        private OrderExtras extras = OrderExtras.NONE;
     }
 
     OrderView(final OrderTerms terms)
@@ -114,6 +116,13 @@ public final class OrderView implements OrderState
         trail(progress.trailingDelta(), progress.trailingTimeNs());
     }
 
+    /** Restores a saved order. */
+    public OrderView(final OrderTerms terms, final OrderProgress progress, final OrderExtras extras)
+    {
+        this(terms, progress);
+        extras(extras);
+    }
+
     /**
      * Returns a copy for another thread. Other implementations of {@link OrderState} are immutable and are not copied.
      */
@@ -123,7 +132,8 @@ public final class OrderView implements OrderState
         {
             return order;
         }
-        final OrderView copy = new OrderView(view.terms(), view.progress());
+        final OrderView copy = new OrderView(view.terms(), view.progress(), view.extras());
+        copy.cancelClientOrderId(view.cancelClientOrderId());
         if (!view.oldClientOrderId().isEmpty())
         {
             copy.writableRare().oldClientOrderId = view.oldClientOrderId();
@@ -185,6 +195,30 @@ public final class OrderView implements OrderState
         }
     }
 
+    void extras(final OrderExtras extras)
+    {
+        if (extras != extras() && !extras.equals(extras()))
+        {
+            writableRare().extras = extras;
+        }
+    }
+
+    void cancelClientOrderId(final String id)
+    {
+        if (!id.equals(cancelClientOrderId()))
+        {
+            writableRare().cancelClientOrderId = id;
+        }
+    }
+
+    /** Sets the terms that become known when a pending order is placed, or when a pegged stop triggers. */
+    void resolve(final long newPrice, final long newQuantity)
+    {
+        price = newPrice;
+        quantity = newQuantity;
+        leavesQuantity = newQuantity;
+    }
+
     void updated(final long timeNs, final long eventSeq)
     {
         updateTimeNs = timeNs;
@@ -222,7 +256,8 @@ public final class OrderView implements OrderState
     private long nextDisplayed()
     {
         final boolean canRest = (TimeInForce.GTC == timeInForce() || TimeInForce.GTD == timeInForce()) &&
-            NONE != price && NONE != quantity && OrderStatus.PENDING_TRIGGER != status();
+            NONE != price && NONE != quantity && OrderStatus.PENDING_TRIGGER != status() &&
+            OrderStatus.PENDING_NEW != status();
         if (!canRest)
         {
             return 0;
@@ -261,6 +296,10 @@ public final class OrderView implements OrderState
     {
         quantity = reduced.quantity();
         leavesQuantity = reduced.leavesQuantity();
+        if (CloseReason.SELF_TRADE == reduced.closeReason())
+        {
+            extras(extras().decrementedBy(reduced.reducedQuantity()));
+        }
         if (isTaker)
         {
             displayedQuantity = nextDisplayed();
@@ -391,6 +430,18 @@ public final class OrderView implements OrderState
     public String oldClientOrderId()
     {
         return rare.oldClientOrderId;
+    }
+
+    @Override
+    public String cancelClientOrderId()
+    {
+        return rare.cancelClientOrderId;
+    }
+
+    @Override
+    public OrderExtras extras()
+    {
+        return rare.extras;
     }
 
     @Override

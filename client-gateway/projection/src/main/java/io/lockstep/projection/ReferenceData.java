@@ -4,6 +4,7 @@ import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,21 +16,24 @@ import java.util.TreeMap;
 /** All assets and instruments. Immutable: each change returns a new instance, so any thread may read it. */
 public final class ReferenceData
 {
-    public static final ReferenceData EMPTY = new ReferenceData(Map.of(), Map.of(), Map.of());
+    public static final ReferenceData EMPTY = new ReferenceData(Map.of(), Map.of(), Map.of(), Map.of());
 
     private final Map<Integer, Asset> assets;
     private final Map<Integer, Instrument> instruments;
     private final Map<String, Integer> instrumentIds;
+    private final Map<Integer, OrderLimits> orderLimits;
     private final Map<String, Asset> assetsByCode = new HashMap<>();
 
     private ReferenceData(
         final Map<Integer, Asset> assets,
         final Map<Integer, Instrument> instruments,
-        final Map<String, Integer> instrumentIds)
+        final Map<String, Integer> instrumentIds,
+        final Map<Integer, OrderLimits> orderLimits)
     {
         this.assets = assets;
         this.instruments = instruments;
         this.instrumentIds = instrumentIds;
+        this.orderLimits = orderLimits;
         assets.values().forEach((asset) -> assetsByCode.put(asset.code(), asset));
     }
 
@@ -41,7 +45,7 @@ public final class ReferenceData
         assets.forEach((asset) -> assetsById.put(asset.assetId(), asset));
         final Map<Integer, Instrument> instrumentsById = new TreeMap<>();
         instruments.forEach((instrument) -> instrumentsById.put(instrument.instrumentId(), instrument));
-        return new ReferenceData(assetsById, instrumentsById, new HashMap<>(names));
+        return new ReferenceData(assetsById, instrumentsById, new HashMap<>(names), Map.of());
     }
 
     /** Maps every symbol, full or compact, to its instrument. On a clash, the mapping depends on creation order. */
@@ -80,11 +84,41 @@ public final class ReferenceData
             with(instrument(event.instrumentId()).with(event.makerFeePpm(), event.takerFeePpm()));
     }
 
+    public ReferenceData with(final OrderLimitsChangedDecoder event)
+    {
+        return with(
+            OrderLimitsChangedDecoder.instrumentIdNullValue() == event.instrumentId() ? 0 : event.instrumentId(),
+            new OrderLimits(
+                event.maxOrders(), event.maxAlgoOrders(), event.maxIcebergOrders(), event.maxOrderLists(),
+                event.maxAmendments()));
+    }
+
+    /** Sets the limits of an instrument, or with id 0 those over all instruments. */
+    public ReferenceData with(final int instrumentId, final OrderLimits limits)
+    {
+        final Map<Integer, OrderLimits> more = new TreeMap<>(orderLimits);
+        more.put(instrumentId, limits);
+        more.remove(instrumentId, OrderLimits.NONE);
+        return new ReferenceData(assets, instruments, instrumentIds, more);
+    }
+
+    /** Returns the limits of an instrument, or for id 0 those over all instruments. Never null. */
+    public OrderLimits orderLimits(final int instrumentId)
+    {
+        return orderLimits.getOrDefault(instrumentId, OrderLimits.NONE);
+    }
+
+    /** The limits that are set, sorted by instrument id. */
+    public Map<Integer, OrderLimits> orderLimitsByInstrument()
+    {
+        return Collections.unmodifiableMap(orderLimits);
+    }
+
     public ReferenceData with(final Asset asset)
     {
         final Map<Integer, Asset> more = new TreeMap<>(assets);
         more.put(asset.assetId(), asset);
-        return new ReferenceData(more, instruments, instrumentIds);
+        return new ReferenceData(more, instruments, instrumentIds, orderLimits);
     }
 
     /**
@@ -97,7 +131,7 @@ public final class ReferenceData
         if (instruments.containsKey(instrument.instrumentId()))
         {
             more.put(instrument.instrumentId(), instrument);
-            return new ReferenceData(assets, more, instrumentIds);
+            return new ReferenceData(assets, more, instrumentIds, orderLimits);
         }
         final Map<String, Integer> names = new HashMap<>(instrumentIds);
         String name = instrument.compactSymbol();
@@ -112,7 +146,7 @@ public final class ReferenceData
         names.put(name, instrument.instrumentId());
         names.putIfAbsent(instrument.symbol(), instrument.instrumentId());
         more.put(instrument.instrumentId(), instrument.named(name));
-        return new ReferenceData(assets, more, names);
+        return new ReferenceData(assets, more, names, orderLimits);
     }
 
     /** Returns null for an unknown asset. */

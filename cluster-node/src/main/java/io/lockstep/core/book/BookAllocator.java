@@ -161,6 +161,18 @@ public final class BookAllocator
         order.rename(clientOrderId);
     }
 
+    /** Adds to an order's decremented quantity and its count of amendments, which need an extension record. */
+    public void addToCounters(final Order order, final long decrementedLots, final int amendments)
+    {
+        if (Order.NONE == order.extension())
+        {
+            final RequestId clientOrderId = order.clientOrderId();
+            order.addExtension(takeRecord());
+            order.rename(clientOrderId);
+        }
+        order.addToCounters(decrementedLots, amendments);
+    }
+
     /** Frees the records of a closed order. Nothing may refer to the order any more. */
     public void discard(final Order order)
     {

@@ -92,6 +92,17 @@ public final class BookSide
             null == page.higher ? NONE : ticks(page.higher, Integer.numberOfTrailingZeros(page.higher.inUse));
     }
 
+    /** Returns the price that is this many levels behind the best, or {@link #NONE}. */
+    public long ticksAtDepth(final int depth)
+    {
+        long priceTicks = bestTicks();
+        for (int i = 0; i < depth && NONE != priceTicks; i++)
+        {
+            priceTicks = worseTicks(priceTicks);
+        }
+        return priceTicks;
+    }
+
     private long betterTicks(final long priceTicks)
     {
         final long key = priceTicks ^ flip;

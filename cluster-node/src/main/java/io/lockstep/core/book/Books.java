@@ -1,6 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.Side;
 
 import java.util.Arrays;
@@ -67,6 +68,13 @@ public final class Books
         return sides[taker.sideNumber() ^ 1];
     }
 
+    /** Returns the price that a pegged order gets now, or {@link BookSide#NONE} if the book has no such level. */
+    public long pegTicks(final int instrumentId, final Side side, final PegPriceType type, final int offset)
+    {
+        return (PegPriceType.PRIMARY_PEG == type ? side(instrumentId, side) : opposite(instrumentId, side))
+            .ticksAtDepth(offset);
+    }
+
     /** Returns the instrument's untriggered stops. */
     public StopOrderBook waiting(final int instrumentId)
     {
@@ -124,12 +132,17 @@ public final class Books
     }
 
     /**
-     * Reduces a resting order by less than its open quantity. It keeps its time priority, and an iceberg loses hidden
+     * Reduces an open order by less than its open quantity. It keeps its time priority, and an iceberg loses hidden
      * quantity first.
      */
     public void reduce(final Order order, final long lots, final long releasedAmount)
     {
-        levels.addVolume(order.level(), -lots);
+        final boolean hasLevel =
+            !order.isWaiting() || (!order.isPending() && !waiting[order.instrumentId()].isFollowing(order));
+        if (hasLevel)
+        {
+            levels.addVolume(order.level(), -lots);
+        }
         order.onReduce(lots, releasedAmount);
         final long hiddenLots = order.hiddenLots();
         if (hiddenLots > 0)

@@ -8,6 +8,7 @@ import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
@@ -21,8 +22,8 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * A flyweight over one order's off-heap record. {@link #at} moves it to another order.
  * <p>
  * A record takes two cache lines. The first has the fields that moves, cancels and fills read. Rare fields are in an
- * extension record: stop price, expiry, display quantity, quote quantity, trailing state, and client order ids of more
- * than 16 characters.
+ * extension record: stop price, expiry, display quantity, quote quantity, trailing state, options, counters, and client
+ * order ids of more than 16 characters.
  * <p>
  * Prices are in ticks, quantities in lots, amounts in minor units.
  */
@@ -145,6 +146,10 @@ public final class Order extends OffHeapRecord
             OrderExtensionCodec.putId(memory, second, draft.clientOrderId);
             OrderExtensionCodec.put(memory, second, draft.quoteQuantity, draft.stopTicks, draft.displayLots,
                 draft.expireTimeNs, draft.trailingBps);
+            if (null != draft.options)
+            {
+                OrderExtensionCodec.putOptions(memory, second, draft.options);
+            }
         }
         return this;
     }
@@ -211,6 +216,11 @@ public final class Order extends OffHeapRecord
     private long getExtended(final int field)
     {
         return is(EXTENDED) ? memory.getLong(BookAllocator.offset(extension()) + field) : NULL_VALUE;
+    }
+
+    private int getExtendedInt(final int field)
+    {
+        return is(EXTENDED) ? memory.getInt(BookAllocator.offset(extension()) + field) : 0;
     }
 
     public long orderId()
@@ -368,7 +378,78 @@ public final class Order extends OffHeapRecord
     /** Returns the trailing distance in basis points, 0 unless this is a trailing stop. */
     public int trailingBps()
     {
-        return is(EXTENDED) ? memory.getInt(BookAllocator.offset(extension()) + OrderExtensionCodec.TRAILING_BPS) : 0;
+        return getExtendedInt(OrderExtensionCodec.TRAILING_BPS);
+    }
+
+    /** Returns the price of the trade that reached this stop, while it is queued to trigger; otherwise 0. */
+    public long reachedTicks()
+    {
+        return is(EXTENDED) ? getExtended(OrderExtensionCodec.REACHED_TICKS) : 0;
+    }
+
+    void reachedTicks(final long priceTicks)
+    {
+        memory.putLong(BookAllocator.offset(extension()) + OrderExtensionCodec.REACHED_TICKS, priceTicks);
+    }
+
+    /** Returns the client's tag, NULL_VALUE for none. */
+    public long strategyId()
+    {
+        return getExtended(OrderExtensionCodec.STRATEGY_ID);
+    }
+
+    /** Returns the client's tag, 0 for none. */
+    public int strategyType()
+    {
+        return getExtendedInt(OrderExtensionCodec.STRATEGY_TYPE);
+    }
+
+    public PegPriceType pegPriceType()
+    {
+        return PegPriceType.of(getExtendedInt(OrderExtensionCodec.PEG) & 0xFF);
+    }
+
+    public int pegOffset()
+    {
+        return getExtendedInt(OrderExtensionCodec.PEG) >>> Byte.SIZE;
+    }
+
+    /** Whether this is a pegged order that has no price yet. */
+    public boolean awaitsPeg()
+    {
+        return !hasLimit() && PegPriceType.NONE != pegPriceType();
+    }
+
+    /** Sets the limit price of an order that is not in a book. */
+    public void priceTicks(final long priceTicks)
+    {
+        putLong(PRICE_TICKS, priceTicks);
+    }
+
+    /** Returns the quantity by which self-trade prevention has reduced the order, from feature level 6 on. */
+    public long decrementedLots()
+    {
+        return is(EXTENDED) ? getExtended(OrderExtensionCodec.DECREMENTED_LOTS) : 0;
+    }
+
+    /** Returns the number of amendments while the instrument had a limit on them. */
+    public int amendmentCount()
+    {
+        return getExtendedInt(OrderExtensionCodec.AMENDMENT_COUNT);
+    }
+
+    void addToCounters(final long lots, final int amendments)
+    {
+        final long offset = BookAllocator.offset(extension());
+        memory.putLong(offset + OrderExtensionCodec.DECREMENTED_LOTS, decrementedLots() + lots);
+        memory.putInt(offset + OrderExtensionCodec.AMENDMENT_COUNT, amendmentCount() + amendments);
+    }
+
+    /** Whether the order has an option, or a counter that is not 0. */
+    public boolean hasExtras()
+    {
+        return is(EXTENDED) && (NULL_VALUE != strategyId() ||
+            0 != (strategyType() | getExtendedInt(OrderExtensionCodec.PEG) | amendmentCount() | decrementedLots()));
     }
 
     /** Whether this stop order triggers on a rising price rather than a falling one. */
@@ -588,7 +669,7 @@ public final class Order extends OffHeapRecord
         set(LISTED, isListed);
     }
 
-    /** Whether the order belongs to an OCO, OTO or OTOCO list. */
+    /** Whether the order belongs to an order list. */
     public boolean isInList()
     {
         return is(IN_LIST);

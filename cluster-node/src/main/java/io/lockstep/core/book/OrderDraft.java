@@ -1,6 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
@@ -27,6 +28,12 @@ public final class OrderDraft
     public long stopTicks;
     /** Trailing distance in basis points, 0 unless this is a trailing stop. */
     public int trailingBps;
+
+    /** The price from which a trailing stop is expected to trail. */
+    public long trailingFromTicks;
+
+    /** Null for an order without options. */
+    public OrderOptions options;
     /** The worst price at which the order may trade: its limit price, or the edge of the price band. */
     public long limitTicks;
     /** Quantity, NULL_VALUE for an order by quote quantity. */

@@ -1,6 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.RequestId;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -22,6 +23,14 @@ final class OrderExtensionCodec
     static final int TRAILING_STATE = 72;
     static final int TRAILING_BPS = 88;
 
+    /** The code of the peg price type in the low byte, and the peg offset above it. */
+    static final int PEG = 92;
+    static final int STRATEGY_ID = 96;
+    static final int DECREMENTED_LOTS = 104;
+    static final int STRATEGY_TYPE = 112;
+    static final int AMENDMENT_COUNT = 116;
+    static final int REACHED_TICKS = 120;
+
     private OrderExtensionCodec()
     {
     }
@@ -34,7 +43,8 @@ final class OrderExtensionCodec
     static boolean isNeeded(final OrderDraft draft)
     {
         return isNeeded(draft.clientOrderId) || NULL_VALUE != draft.quoteQuantity || NULL_VALUE != draft.stopTicks ||
-            NULL_VALUE != draft.displayLots || NULL_VALUE != draft.expireTimeNs || 0 != draft.trailingBps;
+            NULL_VALUE != draft.displayLots || NULL_VALUE != draft.expireTimeNs || 0 != draft.trailingBps ||
+            null != draft.options;
     }
 
     static RequestId getId(final OffHeapMemory memory, final long offset, final long word0, final RequestId id)
@@ -61,6 +71,19 @@ final class OrderExtensionCodec
         memory.putLong(offset + EXPIRE_TIME_NS, expireTimeNs);
         memory.putLong(offset + TRAILING_STATE, 0);
         memory.putInt(offset + TRAILING_BPS, trailingBps);
+        memory.putInt(offset + PEG, 0);
+        memory.putLong(offset + STRATEGY_ID, NULL_VALUE);
+        memory.putLong(offset + DECREMENTED_LOTS, 0);
+        memory.putInt(offset + STRATEGY_TYPE, 0);
+        memory.putInt(offset + AMENDMENT_COUNT, 0);
+        memory.putLong(offset + REACHED_TICKS, 0);
+    }
+
+    static void putOptions(final OffHeapMemory memory, final long offset, final OrderOptions options)
+    {
+        memory.putInt(offset + PEG, options.pegPriceType.code() | options.pegOffset << Byte.SIZE);
+        memory.putLong(offset + STRATEGY_ID, options.strategyId);
+        memory.putInt(offset + STRATEGY_TYPE, options.strategyType);
     }
 
     static void putId(final OffHeapMemory memory, final long offset, final RequestId id)

@@ -20,15 +20,17 @@ public final class StopOrderBook implements PriceListener
     private TrailingStops trailingBuys;
     private TrailingStops trailingSells;
     /** Queue of the lists whose working order has filled, each represented by its first pending order. */
-    private int firstDue = Order.NONE;
-    private int lastDue = Order.NONE;
-    private final Order neighbour;
+    private final OrderQueue due;
+
+    /** Queue of the stops that a trade has reached. It is empty between commands, so snapshots do not have it. */
+    private final OrderQueue reached;
 
     public StopOrderBook(final Instrument instrument, final BookAllocator memory)
     {
         this.instrument = instrument;
         this.memory = memory;
-        neighbour = memory.newView();
+        due = new OrderQueue(memory);
+        reached = new OrderQueue(memory);
         rising = new BookSide(Side.SELL, memory);
         falling = new BookSide(Side.BUY, memory);
     }
@@ -44,7 +46,12 @@ public final class StopOrderBook implements PriceListener
     {
         if (order.isPending())
         {
-            removePending(order);
+            due.remove(order);
+        }
+        else if (0 != order.reachedTicks())
+        {
+            reached.remove(order);
+            order.reachedTicks(0);
         }
         else if (isFollowing(order))
         {
@@ -57,50 +64,26 @@ public final class StopOrderBook implements PriceListener
         updateNearestStops();
     }
 
-    private void removePending(final Order order)
-    {
-        if (order.ref() == firstDue)
-        {
-            firstDue = order.next();
-        }
-        else if (Order.NONE != order.previous())
-        {
-            neighbour.at(order.previous()).next(order.next());
-        }
-        else
-        {
-            return;
-        }
-        if (order.ref() == lastDue)
-        {
-            lastDue = order.previous();
-        }
-        else
-        {
-            neighbour.at(order.next()).link(order.previous(), neighbour.next());
-        }
-    }
-
     /** Queues a list for activation, given its first pending order. */
     public void due(final Order order)
     {
-        if (Order.NONE == firstDue)
-        {
-            firstDue = order.ref();
-        }
-        else
-        {
-            neighbour.at(lastDue).next(order.ref());
-        }
-        order.link(lastDue, Order.NONE);
-        lastDue = order.ref();
+        due.add(order);
+        updateNearestStops();
+    }
+
+    /** Queues a stop that the last trade has reached, so that it triggers wherever later trades take the price. */
+    public void queueReached(final Order order)
+    {
+        remove(order);
+        order.reachedTicks(instrument.lastTradePriceTicks());
+        reached.add(order);
         updateNearestStops();
     }
 
     /** Returns the pending order to activate next, or 0. {@link Order#next} leads to the rest of the queue. */
     public int firstDue()
     {
-        return firstDue;
+        return due.first();
     }
 
     /** Starts trailing from the last trade price, for an order that is not in this book. */
@@ -177,9 +160,9 @@ public final class StopOrderBook implements PriceListener
 
     private void updateNearestStops()
     {
-        if (Order.NONE != firstDue)
+        if (!due.isEmpty() || !reached.isEmpty())
         {
-            // A rising stop price of 0 is always reached, which makes the engine activate the due orders.
+            // A rising stop price of 0 is always reached, which makes the engine work off the queues.
             instrument.nearestStops(0, Long.MAX_VALUE);
             return;
         }
@@ -203,10 +186,12 @@ public final class StopOrderBook implements PriceListener
      */
     public int firstReached()
     {
-        if (Order.NONE != firstDue)
-        {
-            return firstDue;
-        }
+        return !due.isEmpty() ? due.first() : !reached.isEmpty() ? reached.first() : firstAtLastPrice();
+    }
+
+    /** Returns the first stop that the last trade price has reached and that is not yet queued, or 0. */
+    public int firstAtLastPrice()
+    {
         final long lastTicks = instrument.lastTradePriceTicks();
         if (!rising.isEmpty() && rising.bestTicks() <= lastTicks)
         {
@@ -216,10 +201,15 @@ public final class StopOrderBook implements PriceListener
         {
             return falling.firstOrder();
         }
+        if (null == trailingBuys)
+        {
+            return Order.NONE;
+        }
+
         final int bought = trailingBuys.firstReached(lastTicks);
-        final int reached = Order.NONE == bought ? trailingSells.firstReached(lastTicks) : bought;
+        final int first = Order.NONE == bought ? trailingSells.firstReached(lastTicks) : bought;
         updateNearestStops();
-        return reached;
+        return first;
     }
 
     /**
@@ -234,7 +224,7 @@ public final class StopOrderBook implements PriceListener
         }
         final int bought = firstTrailing(Side.BUY);
         final int follower = Order.NONE == bought ? firstTrailing(Side.SELL) : bought;
-        return Order.NONE == follower ? firstDue : follower;
+        return Order.NONE == follower ? due.first() : follower;
     }
 
     /** Returns the stops that trigger on a rising price. */

@@ -273,10 +273,15 @@ final class TrailingStops
 
     /**
      * Returns the order to trigger at this price: the oldest among those with the smallest distance. If there is none,
-     * returns 0 and makes {@link #nearestTicks} exact.
+     * returns 0 and leaves {@link #nearestTicks} short of the price.
      */
     int firstReached(final long ticks)
     {
+        if (isSell ? ticks > nearestTicks : ticks < nearestTicks)
+        {
+            return NO_ORDER;
+        }
+
         long nearest = isSell ? 0 : Long.MAX_VALUE;
         for (int queue = 0; queue < queueCount; queue++)
         {

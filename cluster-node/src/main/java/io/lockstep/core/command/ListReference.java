@@ -14,4 +14,7 @@ public final class ListReference
     /** List id, or NULL_VALUE. */
     public long listId;
     public final RequestId clientListId = new RequestId();
+
+    /** The client's id of a cancel itself, or null. */
+    public RequestId cancelId;
 }

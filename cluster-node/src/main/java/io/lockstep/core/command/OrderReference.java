@@ -14,4 +14,7 @@ public final class OrderReference
     /** Order id, or NULL_VALUE. */
     public long orderId;
     public final RequestId clientOrderId = new RequestId();
+
+    /** The client's id of a cancel itself, or null. */
+    public RequestId cancelId;
 }

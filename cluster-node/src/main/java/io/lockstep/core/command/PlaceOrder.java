@@ -1,6 +1,8 @@
 package io.lockstep.core.command;
 
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
@@ -36,4 +38,13 @@ public final class PlaceOrder
     public boolean mayReuseId;
     /** Selects Binance's rule: a closed order's client id can be reused, and an open order's is always rejected. */
     public boolean isIdFreedByClose;
+
+    /** Null for an order without options. */
+    public OrderOptions options;
+
+    /** Whether the order takes its limit price from the book. */
+    public boolean isPegged()
+    {
+        return null != options && PegPriceType.NONE != options.pegPriceType;
+    }
 }

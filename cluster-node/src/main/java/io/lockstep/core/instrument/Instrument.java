@@ -200,6 +200,11 @@ public final class Instrument
         return highestBandTicks;
     }
 
+    public boolean isInBand(final long priceTicks)
+    {
+        return priceTicks >= lowestBandTicks && priceTicks <= highestBandTicks;
+    }
+
     /** Returns the last trade price, NULL_VALUE before the first trade. */
     public long lastTradePriceTicks()
     {

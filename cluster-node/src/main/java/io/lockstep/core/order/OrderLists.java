@@ -10,7 +10,7 @@ import io.lockstep.core.types.RequestId;
 import java.util.Arrays;
 
 /**
- * The OCO, OTO and OTOCO lists that have at least one open order.
+ * The order lists that have at least one open order.
  * <p>
  * The orders of a list have consecutive ids, and the list id is the first order's id. So an order needs only a flag,
  * not a reference to its list. Only growth allocates.
@@ -108,6 +108,15 @@ public final class OrderLists
             }
         }
         return NONE;
+    }
+
+    /** Returns the id of the other order of this order's OCO pair, or 0 if it is in none. Its list must be open. */
+    public long partnerOf(final long orderId)
+    {
+        final int list = listOf(orderId);
+        final ContingencyType type = contingencyType(list);
+        final long secondId = listId(list) + type.orderCount() - 1;
+        return !type.hasPair() || orderId < secondId - 1 ? 0 : orderId == secondId ? secondId - 1 : secondId;
     }
 
     /** Returns the list with this id, or {@link #NONE}. */

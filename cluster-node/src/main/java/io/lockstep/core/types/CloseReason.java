@@ -20,11 +20,11 @@ public enum CloseReason
     /** Another order of the same list was filled, triggered or closed. */
     ORDER_LIST(14),
     COUNTDOWN(15),
-    /** The balance did not cover a pending order at its activation. */
+    /** The balance did not cover a pending order at its activation, or a pegged stop at its trigger. */
     INSUFFICIENT_BALANCE(16),
     /** A pending LIMIT_MAKER order would have crossed the book at its activation. */
     WOULD_TAKE_LIQUIDITY(17),
-    /** A pending order's notional value was outside the instrument's limits at its activation. */
+    /** The size of a pending order or a pegged stop was outside the instrument's limits when it became known. */
     NOTIONAL(18);
 
     private static final CloseReason[] BY_CODE = new CloseReason[19];

@@ -8,12 +8,16 @@ public enum ContingencyType
     /** One triggers the other: the fill of a working order activates a pending order. */
     OTO(2, 2),
     /** The fill of a working order activates a pending OCO pair. */
-    OTOCO(3, 3);
+    OTOCO(3, 3),
+    /** One pays the other: as OTO, and the pending order sells what the working order has bought. */
+    OPO(4, 2),
+    /** As OTOCO, and the pending pair sells what the working order has bought. */
+    OPOCO(5, 3);
 
     /** Maximum number of orders in a list of any type. */
     public static final int MAX_ORDERS = 3;
 
-    private static final ContingencyType[] BY_CODE = new ContingencyType[4];
+    private static final ContingencyType[] BY_CODE = new ContingencyType[6];
 
     static
     {
@@ -46,6 +50,18 @@ public enum ContingencyType
     public boolean hasWorkingOrder()
     {
         return OCO != this;
+    }
+
+    /** Whether the last two orders are an OCO pair. */
+    public boolean hasPair()
+    {
+        return OTO != this && OPO != this;
+    }
+
+    /** Whether the working order's proceeds are held for the pending orders, and set their quantity. */
+    public boolean isSizedByProceeds()
+    {
+        return OPO == this || OPOCO == this;
     }
 
     /** Returns the value for an SBE code, or null for an unknown code. */

@@ -56,6 +56,9 @@ public final class ExchangeLimits
     public static final int MAX_PRICE_BAND_BPS = 10_000;
     /** An iceberg's quantity is at most this many times its display quantity. This bounds the trades that fill it. */
     public static final int MAX_ICEBERG_PARTS = 100;
+
+    /** A pegged order's price is at most this many price levels behind the best. */
+    public static final int MAX_PEG_OFFSET = 100;
     /** The account that fees are paid into. It always exists and cannot trade. */
     public static final long REVENUE_ACCOUNT_ID = 1;
 

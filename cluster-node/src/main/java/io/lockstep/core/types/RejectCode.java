@@ -32,6 +32,13 @@ public enum RejectCode
     INVALID_COMBINATION(40),
     INVALID_AMOUNT(41),
     INVALID_EXPIRY(42),
+    TOO_MANY_ALGO_ORDERS(43),
+    TOO_MANY_ICEBERG_ORDERS(44),
+    TOO_MANY_ORDER_LISTS(45),
+    TOO_MANY_ORDERS_ON_EXCHANGE(46),
+    TOO_MANY_ALGO_ORDERS_ON_EXCHANGE(47),
+    TOO_MANY_ICEBERG_ORDERS_ON_EXCHANGE(48),
+    TOO_MANY_ORDER_LISTS_ON_EXCHANGE(49),
     INSUFFICIENT_BALANCE(50),
     DUPLICATE_CLIENT_ORDER_ID(51),
     WOULD_TAKE_LIQUIDITY(52),
@@ -41,6 +48,7 @@ public enum RejectCode
     UNKNOWN_ORDER(60),
     ORDER_ALREADY_CLOSED(61),
     AMEND_NOT_SMALLER(62),
+    TOO_MANY_AMENDMENTS(63),
     DUPLICATE_TRANSFER_ID(70),
     UNKNOWN_TRANSFER(71),
     WRONG_TRANSFER_STATE(72),
@@ -67,6 +75,13 @@ public enum RejectCode
     public int code()
     {
         return code;
+    }
+
+    /** Whether the code names one of the {@link OrderLimits}. */
+    public boolean isOfOrderLimits()
+    {
+        return TOO_MANY_AMENDMENTS == this ||
+            (code >= TOO_MANY_ALGO_ORDERS.code && code <= TOO_MANY_ORDER_LISTS_ON_EXCHANGE.code);
     }
 
     /** Returns the value for an SBE code, or null for an unknown code. */

@@ -14,8 +14,11 @@ import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Invariants;
+import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
@@ -33,6 +36,8 @@ import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderListRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRecordDecoder;
@@ -78,6 +83,9 @@ public final class SnapshotLoader implements FragmentHandler
     private final OrderRateRecordDecoder orderRateRecord = new OrderRateRecordDecoder();
     private final TrailingStopRecordDecoder trailingStopRecord = new TrailingStopRecordDecoder();
     private final PendingOrderRecordDecoder pendingOrderRecord = new PendingOrderRecordDecoder();
+    private final OrderExtrasRecordDecoder orderExtrasRecord = new OrderExtrasRecordDecoder();
+    private final OrderLimitsRecordDecoder orderLimitsRecord = new OrderLimitsRecordDecoder();
+    private final OrderOptions options = new OrderOptions();
     private final VerdictRecordDecoder verdictRecord = new VerdictRecordDecoder();
     private final VerdictLogRecordDecoder verdictLogRecord = new VerdictLogRecordDecoder();
     private final SnapshotEndDecoder snapshotEnd = new SnapshotEndDecoder();
@@ -128,78 +136,28 @@ public final class SnapshotLoader implements FragmentHandler
         recordCount++;
         switch (templateId)
         {
-            case SnapshotBeginDecoder.TEMPLATE_ID:
-                onBegin(buffer, body);
-                break;
-
-            case FeatureLevelRecordDecoder.TEMPLATE_ID:
-                onFeatureLevel(buffer, body);
-                break;
-
-            case AssetRecordDecoder.TEMPLATE_ID:
-                onAsset(buffer, body);
-                break;
-
-            case InstrumentRecordDecoder.TEMPLATE_ID:
-                onInstrument(buffer, body);
-                break;
-
-            case AccountRecordDecoder.TEMPLATE_ID:
-                onAccount(buffer, body);
-                break;
-
-            case BalanceRecordDecoder.TEMPLATE_ID:
-                onBalance(buffer, body);
-                break;
-
-            case OrderRecordDecoder.TEMPLATE_ID:
-                onOrder(buffer, body);
-                break;
-
-            case ClosedOrderRecordDecoder.TEMPLATE_ID:
-                onClosedOrder(buffer, body);
-                break;
-
-            case TransferRecordDecoder.TEMPLATE_ID:
-                onTransfer(buffer, body);
-                break;
-
-            case PendingWithdrawalRecordDecoder.TEMPLATE_ID:
-                onPendingWithdrawal(buffer, body);
-                break;
-
-            case FeeRecordDecoder.TEMPLATE_ID:
-                onFees(buffer, body);
-                break;
-
-            case OrderListRecordDecoder.TEMPLATE_ID:
-                onOrderList(buffer, body);
-                break;
-
-            case CountdownRecordDecoder.TEMPLATE_ID:
-                onCountdown(buffer, body);
-                break;
-
-            case OrderRateRecordDecoder.TEMPLATE_ID:
-                onOrderRates(buffer, body);
-                break;
-
-            case TrailingStopRecordDecoder.TEMPLATE_ID:
-            case PendingOrderRecordDecoder.TEMPLATE_ID:
+            case SnapshotBeginDecoder.TEMPLATE_ID -> onBegin(buffer, body);
+            case FeatureLevelRecordDecoder.TEMPLATE_ID -> onFeatureLevel(buffer, body);
+            case AssetRecordDecoder.TEMPLATE_ID -> onAsset(buffer, body);
+            case InstrumentRecordDecoder.TEMPLATE_ID -> onInstrument(buffer, body);
+            case AccountRecordDecoder.TEMPLATE_ID -> onAccount(buffer, body);
+            case BalanceRecordDecoder.TEMPLATE_ID -> onBalance(buffer, body);
+            case OrderRecordDecoder.TEMPLATE_ID -> onOrder(buffer, body);
+            case ClosedOrderRecordDecoder.TEMPLATE_ID -> onClosedOrder(buffer, body);
+            case TransferRecordDecoder.TEMPLATE_ID -> onTransfer(buffer, body);
+            case PendingWithdrawalRecordDecoder.TEMPLATE_ID -> onPendingWithdrawal(buffer, body);
+            case FeeRecordDecoder.TEMPLATE_ID -> onFees(buffer, body);
+            case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(buffer, body);
+            case CountdownRecordDecoder.TEMPLATE_ID -> onCountdown(buffer, body);
+            case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
+            case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(buffer, body);
+            case OrderExtrasRecordDecoder.TEMPLATE_ID -> onOrderExtras(buffer, body);
+            case TrailingStopRecordDecoder.TEMPLATE_ID, PendingOrderRecordDecoder.TEMPLATE_ID ->
                 onBeforeOrder(buffer, body);
-                break;
-
-            case VerdictRecordDecoder.TEMPLATE_ID:
-            case VerdictLogRecordDecoder.TEMPLATE_ID:
+            case VerdictRecordDecoder.TEMPLATE_ID, VerdictLogRecordDecoder.TEMPLATE_ID ->
                 onVerdict(buffer, body);
-                break;
-
-            case SnapshotEndDecoder.TEMPLATE_ID:
-                onEnd(buffer, body);
-                break;
-
-            default:
-                throw new IllegalStateException("snapshot has an unknown record: " + templateId);
+            case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
+            default -> throw new IllegalStateException("snapshot has an unknown record: " + templateId);
         }
     }
 
@@ -419,6 +377,27 @@ public final class SnapshotLoader implements FragmentHandler
             countdownRecord.accountId(),
             CountdownRecordDecoder.instrumentIdNullValue() == instrumentId ? 0 : instrumentId,
             countdownRecord.deadlineNs());
+    }
+
+    private void onOrderLimits(final DirectBuffer buffer, final int body)
+    {
+        orderLimitsRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final int instrumentId = orderLimitsRecord.instrumentId();
+        restore.orderLimits(
+            OrderLimitsRecordDecoder.instrumentIdNullValue() == instrumentId ? 0 : instrumentId,
+            new OrderLimits(
+                orderLimitsRecord.maxOrders(), orderLimitsRecord.maxAlgoOrders(), orderLimitsRecord.maxIcebergOrders(),
+                orderLimitsRecord.maxOrderLists(), orderLimitsRecord.maxAmendments()));
+    }
+
+    private void onOrderExtras(final DirectBuffer buffer, final int body)
+    {
+        orderExtrasRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        options.strategyId = orderExtrasRecord.strategyId();
+        options.strategyType = orderExtrasRecord.strategyType();
+        options.pegPriceType = PegPriceType.of(orderExtrasRecord.pegPriceTypeRaw());
+        options.pegOffset = orderExtrasRecord.pegOffset();
+        restore.orderExtras(options, orderExtrasRecord.decrementedLots(), orderExtrasRecord.amendmentCount());
     }
 
     /** Reads the trailing-stop or pending-order record that may precede an order's record. */

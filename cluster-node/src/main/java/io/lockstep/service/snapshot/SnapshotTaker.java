@@ -9,6 +9,7 @@ import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
@@ -21,6 +22,7 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -32,6 +34,8 @@ import io.lockstep.sbe.snapshot.CountdownRecordEncoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordEncoder;
 import io.lockstep.sbe.snapshot.FeeRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
+import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
+import io.lockstep.sbe.snapshot.OrderLimitsRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderListRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderRecordEncoder;
@@ -71,6 +75,8 @@ public final class SnapshotTaker implements StateVisitor
     private final OrderRateRecordEncoder orderRateRecord = new OrderRateRecordEncoder();
     private final TrailingStopRecordEncoder trailingStopRecord = new TrailingStopRecordEncoder();
     private final PendingOrderRecordEncoder pendingOrderRecord = new PendingOrderRecordEncoder();
+    private final OrderExtrasRecordEncoder orderExtrasRecord = new OrderExtrasRecordEncoder();
+    private final OrderLimitsRecordEncoder orderLimitsRecord = new OrderLimitsRecordEncoder();
     private final VerdictRecordEncoder verdictRecord = new VerdictRecordEncoder();
     private final VerdictLogRecordEncoder verdictLogRecord = new VerdictLogRecordEncoder();
     private final SnapshotEndEncoder snapshotEnd = new SnapshotEndEncoder();
@@ -246,6 +252,19 @@ public final class SnapshotTaker implements StateVisitor
     @Override
     public void onOrder(final Order order)
     {
+        if (order.hasExtras())
+        {
+            claim(OrderExtrasRecordEncoder.BLOCK_LENGTH);
+            orderExtrasRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .strategyId(order.strategyId())
+                .decrementedLots(order.decrementedLots())
+                .strategyType(order.strategyType())
+                .amendmentCount(order.amendmentCount())
+                .pegPriceType(PegPriceType.get((short)order.pegPriceType().code()))
+                .pegOffset((short)order.pegOffset());
+            claim.commit();
+        }
+
         claim(OrderRecordEncoder.BLOCK_LENGTH);
         orderRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .orderId(order.orderId())
@@ -373,6 +392,20 @@ public final class SnapshotTaker implements StateVisitor
             .accountId(accountId)
             .deadlineNs(deadlineNs)
             .instrumentId(0 == instrumentId ? CountdownRecordEncoder.instrumentIdNullValue() : instrumentId);
+        claim.commit();
+    }
+
+    @Override
+    public void onOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        claim(OrderLimitsRecordEncoder.BLOCK_LENGTH);
+        orderLimitsRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .instrumentId(0 == instrumentId ? OrderLimitsRecordEncoder.instrumentIdNullValue() : instrumentId)
+            .maxOrders(limits.maxOrders())
+            .maxAlgoOrders(limits.maxAlgoOrders())
+            .maxIcebergOrders(limits.maxIcebergOrders())
+            .maxOrderLists(limits.maxOrderLists())
+            .maxAmendments(limits.maxAmendments());
         claim.commit();
     }
 

@@ -10,6 +10,8 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
@@ -72,6 +74,15 @@ public final class StateCopy implements StateVisitor
     @Override
     public void onOrder(final Order order)
     {
+        if (order.hasExtras())
+        {
+            final OrderOptions options = new OrderOptions();
+            options.strategyId = order.strategyId();
+            options.strategyType = order.strategyType();
+            options.pegPriceType = order.pegPriceType();
+            options.pegOffset = order.pegOffset();
+            restore.orderExtras(options, order.decrementedLots(), order.amendmentCount());
+        }
         final OrderDraft draft = restore.order(order.accountId(), order.instrumentId(), order.clientOrderId());
         draft.orderId = order.orderId();
         draft.fingerprint = order.fingerprint();
@@ -155,6 +166,12 @@ public final class StateCopy implements StateVisitor
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
         restore.countdown(accountId, instrumentId, deadlineNs);
+    }
+
+    @Override
+    public void onOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        restore.orderLimits(instrumentId, limits);
     }
 
     @Override

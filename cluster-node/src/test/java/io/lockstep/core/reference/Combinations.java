@@ -3,6 +3,7 @@ package io.lockstep.core.reference;
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
@@ -53,15 +54,28 @@ final class Combinations
         }
     }
 
-    static boolean isValid(final PlaceOrder order, final Side side)
+    static boolean isValid(final PlaceOrder order, final Side side, final boolean isLevel6)
     {
-        return hasLimitPrice(order.orderType) == has(order.price) &&
+        return (hasLimitPrice(order.orderType) && !order.isPegged()) == has(order.price) && isPegValid(order) &&
+            (isLevel6 || !isConditional(order.orderType) || !has(order.displayQuantity)) &&
             isConditional(order.orderType) == has(order.stopPrice) &&
             (TimeInForce.GTD == order.timeInForce) == has(order.expireTimeNs) &&
             areSizesValid(order, side) &&
             isDisplayValid(order) &&
             isTimeInForceValid(order) &&
             isDecrementValid(order);
+    }
+
+    private static boolean isPegValid(final PlaceOrder order)
+    {
+        if (!order.isPegged())
+        {
+            return null == order.options || 0 == order.options.pegOffset;
+        }
+        final boolean isAtOnce = TimeInForce.IOC == order.timeInForce || TimeInForce.FOK == order.timeInForce;
+        final boolean isOfNoUse = PegPriceType.MARKET_PEG == order.options.pegPriceType ?
+            OrderType.LIMIT_MAKER == order.orderType : OrderType.LIMIT == order.orderType && isAtOnce;
+        return hasLimitPrice(order.orderType) && !isOfNoUse && order.options.pegOffset <= 100;
     }
 
     private static boolean has(final long value)
@@ -93,7 +107,7 @@ final class Combinations
             return true;
         }
         return OrderType.LIMIT_MAKER == order.orderType ||
-            (OrderType.LIMIT == order.orderType &&
+            (hasLimitPrice(order.orderType) &&
                 (TimeInForce.GTC == order.timeInForce || TimeInForce.GTD == order.timeInForce));
     }
 
@@ -129,6 +143,7 @@ final class Combinations
     /** What may take another order's place. */
     static boolean isReplacementValid(final PlaceOrder order, final Side side)
     {
-        return isValid(order, side) && TimeInForce.GTD != order.timeInForce && !has(order.displayQuantity);
+        return isValid(order, side, false) && TimeInForce.GTD != order.timeInForce && !has(order.displayQuantity) &&
+            !order.isPegged();
     }
 }

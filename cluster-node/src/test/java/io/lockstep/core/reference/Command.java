@@ -16,6 +16,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 
 /**
  * A command with its cluster time. It is never modified, so it can be applied to many targets.
@@ -28,7 +29,8 @@ public record Command(long timestampNs, Kind kind, Object content)
     {
         GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
         UPDATE_ACCOUNT, INSTRUMENT_STATUS, HALT, FEES, ORDER_RATES, DEPOSIT, WITHDRAW, TRANSFER, HOLD, ADJUST,
-        COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING
+        COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING,
+        ORDER_LIMITS
     }
 
     public record NewAccount(long accountId, int feeGroupId)
@@ -55,6 +57,10 @@ public record Command(long timestampNs, Kind kind, Object content)
      * @param perDay        most orders.
      */
     public record NewRates(long accountId, int perTenSeconds, int perDay)
+    {
+    }
+
+    public record NewLimits(int instrumentId, OrderLimits limits)
     {
     }
 
@@ -92,6 +98,9 @@ public record Command(long timestampNs, Kind kind, Object content)
             case ORDER_RATES:
                 final NewRates rates = (NewRates)content;
                 return target.setOrderRates(rates.accountId, rates.perTenSeconds, rates.perDay);
+
+            case ORDER_LIMITS:
+                return target.setOrderLimits(((NewLimits)content).instrumentId, ((NewLimits)content).limits);
 
             case TICK:
                 return target.tick();

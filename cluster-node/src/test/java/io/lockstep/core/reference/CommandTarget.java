@@ -16,6 +16,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 
 /**
  * A receiver of commands: the core, the reference model, or an encoder of text or SBE messages.
@@ -63,6 +64,8 @@ public interface CommandTarget<R>
     R setFees(int feeGroupId, int instrumentId, int makerFeePpm, int takerFeePpm);
 
     R setOrderRates(long accountId, int perTenSeconds, int perDay);
+
+    R setOrderLimits(int instrumentId, OrderLimits limits);
 
     R deposit(MoneyCommand command);
 

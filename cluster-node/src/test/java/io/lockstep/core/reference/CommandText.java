@@ -16,6 +16,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 
 import java.util.List;
 
@@ -63,7 +64,8 @@ final class CommandText implements CommandTarget<String>
             (quantity.isEmpty() && price.isEmpty() ? "" : "/") + "quote:" + order.quoteQuantity;
         return order.orderType + "/" + order.timeInForce + "/" + order.selfTradePrevention + " " +
             quantity + price + quote + option("stop", order.stopPrice) + option("show", order.displayQuantity) +
-            option("expires", order.expireTimeNs) + " instrument:" + order.instrumentId +
+            option("expires", order.expireTimeNs) + ModelOrderHandler.options(order) +
+            " instrument:" + order.instrumentId +
             " requested:" + order.requestTimeNs;
     }
 
@@ -216,6 +218,12 @@ final class CommandText implements CommandTarget<String>
     public String setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
         return "order-rates " + (NULL_VALUE == accountId ? "*" : accountId) + " " + perTenSeconds + " " + perDay;
+    }
+
+    @Override
+    public String setOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        return "order-limits " + (0 == instrumentId ? "*" : instrumentId) + " " + limits;
     }
 
     @Override

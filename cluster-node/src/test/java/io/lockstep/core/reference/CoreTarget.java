@@ -19,7 +19,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.InstrumentStatus;
-import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.core.types.OrderLimits;
 
 import java.util.StringJoiner;
 
@@ -27,13 +27,16 @@ import java.util.StringJoiner;
 public final class CoreTarget implements CommandTarget<String>
 {
     private final ExchangeStateMachine machine;
+    private final int featureLevel;
 
     /**
      * @param machine to give commands to.
+     * @param featureLevel of its genesis.
      */
-    public CoreTarget(final ExchangeStateMachine machine)
+    public CoreTarget(final ExchangeStateMachine machine, final int featureLevel)
     {
         this.machine = machine;
+        this.featureLevel = featureLevel;
     }
 
     private static String text(final CommandOutcome outcome)
@@ -62,7 +65,7 @@ public final class CoreTarget implements CommandTarget<String>
     @Override
     public String genesis(final long chainId)
     {
-        return text(machine.genesis(chainId, FeatureLevel.LATEST));
+        return text(machine.genesis(chainId, featureLevel));
     }
 
     @Override
@@ -178,6 +181,12 @@ public final class CoreTarget implements CommandTarget<String>
     public String setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
         return text(machine.setOrderRates(accountId, perTenSeconds, perDay));
+    }
+
+    @Override
+    public String setOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        return text(machine.setOrderLimits(instrumentId, limits));
     }
 
     @Override

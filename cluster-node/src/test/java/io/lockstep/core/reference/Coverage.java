@@ -5,6 +5,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.sbe.FeatureLevel;
 
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 /** Counts the cases that workloads have reached. */
 final class Coverage
 {
-    private final Limits limits = new Limits();
+    private final Limits limits = new Limits(FeatureLevel.LATEST);
     private final Map<String, Long> counts = new TreeMap<>();
     private final Map<String, String> listTypes = new HashMap<>();
     private final Set<String> pending = new HashSet<>();

@@ -16,8 +16,8 @@ final class Differential
 
     private final FullEventText coreEvents = new FullEventText();
     private ExchangeStateMachine core = new ExchangeStateMachine(coreEvents);
-    private CoreTarget coreTarget = new CoreTarget(core);
-    private final ReferenceExchange reference = new ReferenceExchange();
+    private CoreTarget coreTarget;
+    private final ReferenceExchange reference;
     private final Coverage coverage;
     private final int auditEvery;
     private final int wholeEvery;
@@ -29,8 +29,10 @@ final class Differential
      * @param auditEvery so many commands the core's state is compared too.
      * @param wholeEvery of so many of these, one looks also at what is only remembered, which is most of the state.
      */
-    Differential(final Coverage coverage, final int auditEvery, final int wholeEvery)
+    Differential(final Coverage coverage, final int auditEvery, final int wholeEvery, final int featureLevel)
     {
+        coreTarget = new CoreTarget(core, featureLevel);
+        reference = new ReferenceExchange(featureLevel);
         this.coverage = coverage;
         this.auditEvery = auditEvery;
         this.wholeEvery = wholeEvery;
@@ -94,7 +96,7 @@ final class Differential
         try
         {
             core = StateCopy.of(core, coreEvents);
-            coreTarget = new CoreTarget(core);
+            coreTarget = new CoreTarget(core, reference.limits.featureLevel);
         }
         catch (final RuntimeException thrown)
         {

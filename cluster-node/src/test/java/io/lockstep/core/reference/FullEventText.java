@@ -9,6 +9,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -273,5 +274,38 @@ public final class FullEventText implements ExchangeEvents
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId()).with("account", order.accountId())
             .with("from", priceTicks).with("trailing", order.trailingBps()));
+    }
+
+    @Override
+    public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+        add(new Line("ORDER_LIMITS_CHANGED").with("instrument", instrumentId).with("limits", limits));
+    }
+
+    @Override
+    public void onOrderOptionsSet(final Order order)
+    {
+        add(identity(new Line("ORDER_OPTIONS_SET"), order).with("strategy", order.strategyId())
+            .with("strategyType", order.strategyType()).with("peg", order.pegPriceType())
+            .with("offset", order.pegOffset()));
+    }
+
+    @Override
+    public void onOrderPegged(final Order order)
+    {
+        add(identity(new Line("ORDER_PEGGED"), order).with("price", order.priceTicks()));
+    }
+
+    @Override
+    public void onCancelRequested(final Order order, final RequestId cancelId)
+    {
+        add(identity(new Line("CANCEL_REQUESTED"), order).with("id", cancelId));
+    }
+
+    @Override
+    public void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
+    {
+        add(identity(new Line("SELF_TRADE_PREVENTED"), maker).with("price", maker.priceTicks())
+            .with("taker", taker.orderId()).with("takerLots", takerLots).with("makerLots", makerLots));
     }
 }

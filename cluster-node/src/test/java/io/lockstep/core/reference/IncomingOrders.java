@@ -75,11 +75,25 @@ final class IncomingOrders
     private void place(final ModelList list)
     {
         final List<ModelOrder> pending = list.orders().subList(1, list.orders().size());
+        final List<ModelOrder> before = pending.stream().map(ModelOrder::copy).toList();
+        if (list.isPaidByWorking())
+        {
+            final ModelInstrument instrument = pending.get(0).instrument;
+            final long lots = Math.min(
+                pending.get(0).hold / instrument.basePerLot,
+                instrument.definition.maxQuantity() / instrument.definition.lotSize());
+            settlement.changeHold(pending.get(0), -pending.get(0).hold);
+            pending.forEach(order -> order.terms(order.priceTicks, lots));
+        }
         for (final ModelOrder order : pending)
         {
             final CloseReason reason = checks.whyNotNow(order);
             if (CloseReason.NONE != reason)
             {
+                for (int i = 0; i < pending.size(); i++)
+                {
+                    pending.get(i).terms(before.get(i).priceTicks, before.get(i).lots);
+                }
                 settlement.close(order, OrderStatus.EXPIRED, reason);
                 return;
             }
@@ -166,12 +180,14 @@ final class IncomingOrders
     {
         while (InstrumentStatus.TRADING == instrument.status)
         {
+            settlement.queueReached(instrument);
             if (!instrument.due.isEmpty())
             {
                 place(instrument.due.remove(0));
                 continue;
             }
-            final ModelOrder order = nextReached(instrument);
+            final boolean isQueued = !instrument.reached.isEmpty();
+            final ModelOrder order = isQueued ? instrument.reached.remove(0) : nextReached(instrument);
             if (null == order)
             {
                 return;
@@ -191,7 +207,14 @@ final class IncomingOrders
             order.isWaiting = false;
             order.isTriggered = true;
             settlement.trigger(order);
-            events.orderTriggered(order, order.account.nextSeq(), instrument.lastTradeTicks);
+            final CloseReason unpegged = order.awaitsPeg() ? peg(order) : CloseReason.NONE;
+            events.orderTriggered(
+                order, order.account.nextSeq(), isQueued ? order.reachedTicks : instrument.lastTradeTicks);
+            if (CloseReason.NONE != unpegged)
+            {
+                settlement.close(order, OrderStatus.EXPIRED, unpegged);
+                continue;
+            }
             if (order.hasPrice() &&
                 (order.priceTicks < instrument.lowestTicks() || order.priceTicks > instrument.highestTicks()))
             {
@@ -202,8 +225,24 @@ final class IncomingOrders
         }
     }
 
+    private CloseReason peg(final ModelOrder order)
+    {
+        final CloseReason reason = checks.whyNotPegged(order);
+        if (CloseReason.NONE == reason)
+        {
+            order.priceTicks = order.pegTicks();
+            events.orderPegged(order);
+            if (order.isBuy())
+            {
+                settlement.changeHold(
+                    order, order.instrument.notional(order.priceTicks, order.lots).longValueExact() - order.hold);
+            }
+        }
+        return reason;
+    }
+
     /** The lowest rising one, else the highest falling one; the list is by age, and the first of equals wins. */
-    private static ModelOrder nextReached(final ModelInstrument instrument)
+    static ModelOrder nextReached(final ModelInstrument instrument)
     {
         return instrument.waiting.stream().filter(order -> isRising(order) && isReached(order))
             .min(Comparator.comparingLong(order -> order.stopTicks))

@@ -38,4 +38,16 @@ final class Limits
             throw new IllegalStateException(name, ex);
         }
     }
+
+    final int featureLevel;
+
+    Limits(final int featureLevel)
+    {
+        this.featureLevel = featureLevel;
+    }
+
+    boolean isLevel6()
+    {
+        return featureLevel >= 6;
+    }
 }

@@ -29,6 +29,9 @@ final class Matching
         /** Both orders already show their state after it. */
         void fill(ModelOrder taker, ModelOrder maker, long lots);
 
+        /** Comes before the effects of a self-trade. */
+        void prevent(ModelOrder taker, ModelOrder maker, long lots);
+
         /** Ends because its owner came. */
         void expireMaker(ModelOrder maker);
 
@@ -59,6 +62,10 @@ final class Matching
             final boolean isOwn = maker.account == taker.account;
             final SelfTradePrevention mode = isOwn ? taker.selfTradePrevention : SelfTradePrevention.NONE;
             final long lots = Math.min(wanted, maker.shown);
+            if (SelfTradePrevention.NONE != mode)
+            {
+                effects.prevent(taker, maker, lots);
+            }
             if (SelfTradePrevention.NONE == mode)
             {
                 taker.onFill(lots, maker.priceTicks);

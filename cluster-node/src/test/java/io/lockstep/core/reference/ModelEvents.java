@@ -4,7 +4,9 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 
 import java.util.ArrayList;
@@ -216,5 +218,33 @@ final class ModelEvents
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId).with("account", order.account.accountId)
             .with("from", order.bestTicks).with("trailing", order.trailingBps));
+    }
+
+    void orderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+        add(new Line("ORDER_LIMITS_CHANGED").with("instrument", instrumentId).with("limits", limits));
+    }
+
+    void orderOptionsSet(final ModelOrder order)
+    {
+        add(identity(new Line("ORDER_OPTIONS_SET"), order).with("strategy", order.options.strategyId)
+            .with("strategyType", order.options.strategyType).with("peg", order.options.pegPriceType)
+            .with("offset", order.options.pegOffset));
+    }
+
+    void orderPegged(final ModelOrder order)
+    {
+        add(identity(new Line("ORDER_PEGGED"), order).with("price", order.priceTicks));
+    }
+
+    void cancelRequested(final ModelOrder order, final RequestId cancelId)
+    {
+        add(identity(new Line("CANCEL_REQUESTED"), order).with("id", cancelId));
+    }
+
+    void selfTradePrevented(final ModelOrder taker, final ModelOrder maker, final long takerLots, final long makerLots)
+    {
+        add(identity(new Line("SELF_TRADE_PREVENTED"), maker).with("price", maker.priceTicks)
+            .with("taker", taker.orderId).with("takerLots", takerLots).with("makerLots", makerLots));
     }
 }

@@ -26,6 +26,10 @@ final class ModelInstrument
     final List<ModelOrder> followers = new ArrayList<>();
     /** Lists whose working orders were filled, and whose others are placed next. */
     final List<ModelList> due = new ArrayList<>();
+
+    /** Stops that a trade has reached, in the order in which they trigger. */
+    final List<ModelOrder> reached = new ArrayList<>();
+
     InstrumentStatus status;
     long lastTradeTicks = NULL_VALUE;
 
@@ -76,6 +80,7 @@ final class ModelInstrument
         {
             waiting.remove(order);
             followers.remove(order);
+            reached.remove(order);
         }
         due.removeIf(list -> !list.isOpen());
     }

@@ -22,6 +22,19 @@ record ModelList(
         return ContingencyType.OCO != type && order == orders.get(0);
     }
 
+    boolean isPaidByWorking()
+    {
+        return ContingencyType.OPO == type || ContingencyType.OPOCO == type;
+    }
+
+    /** The open order that forms an OCO pair with this one, or null. */
+    ModelOrder partnerOf(final ModelOrder order)
+    {
+        final List<ModelOrder> pair = orders.stream().filter(other -> !isWorking(other)).toList();
+        return !pair.contains(order) ? null :
+            pair.stream().filter(other -> other != order && null == other.endStatus).findFirst().orElse(null);
+    }
+
     boolean isOpen()
     {
         return orders.stream().anyMatch(order -> null == order.endStatus);

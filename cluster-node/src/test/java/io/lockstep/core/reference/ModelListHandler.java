@@ -8,6 +8,7 @@ import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.Side;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,9 @@ final class ModelListHandler
     Answer place(final PlaceOrderList command, final long nowNs)
     {
         Refused.when(!command.clientListId.isValid(), RejectCode.INVALID_REQUEST_ID);
-        Refused.when(null == command.contingencyType, RejectCode.INVALID_ENUM_VALUE);
+        Refused.when(
+            null == command.contingencyType || (command.contingencyType.code() > 3 && !desk.limits.isLevel6()),
+            RejectCode.INVALID_ENUM_VALUE);
         final List<PlaceOrder> listed = listed(command);
         for (final PlaceOrder order : listed)
         {
@@ -87,8 +90,43 @@ final class ModelListHandler
         desk.checkMayOrder(account, listed.get(0).requestTimeNs, nowNs, listed.size());
         Refused.when(desk.isFull(listed.size()), RejectCode.BUSY);
         final ModelInstrument instrument = catalog.instrument(command.instrumentId);
+        final List<ModelOrder> checked = checkOrders(sized(command), account, instrument, nowNs);
+        desk.counts.check(checked);
+
+        for (int i = 0; i < listed.size(); i++)
+        {
+            checked.get(i).command = fields(command, i);
+            ModelTrailingStops.follow(checked.get(i), listed.get(i));
+        }
+        accept(new ModelList(orders.nextOrderId, account, command.contingencyType, clientListId, checked));
+        return Answer.done();
+    }
+
+    /** The pending orders of an OPO list are checked with the working order's quantity. */
+    private static PlaceOrderList sized(final PlaceOrderList command)
+    {
+        if (ContingencyType.OPO != command.contingencyType && ContingencyType.OPOCO != command.contingencyType)
+        {
+            return command;
+        }
+
+        final PlaceOrderList copy = OrderListGenerator.copy(command);
+        listed(copy).stream().skip(1).forEach(order ->
+        {
+            Refused.when(
+                Side.BUY != copy.orders[0].side || Side.SELL != order.side || NULL_VALUE != order.quantity,
+                RejectCode.INVALID_COMBINATION);
+            order.quantity = copy.orders[0].quantity;
+        });
+        return copy;
+    }
+
+    private List<ModelOrder> checkOrders(
+        final PlaceOrderList command, final ModelAccount account, final ModelInstrument instrument, final long nowNs)
+    {
+        final List<PlaceOrder> listed = listed(command);
         final boolean hasWorking = ContingencyType.OCO != command.contingencyType;
-        final int pairAt = ContingencyType.OTO == command.contingencyType ? -1 : listed.size() - 2;
+        final int pairAt = hasWorking && 2 == listed.size() ? -1 : listed.size() - 2;
         Refused.when(
             (hasWorking && !WORKING.contains(listed.get(0).orderType)) ||
             (pairAt >= 0 && !isPair(listed.get(pairAt), listed.get(pairAt + 1))),
@@ -102,17 +140,12 @@ final class ModelListHandler
             pairAt >= 0 && !isAroundThePrice(checked.get(pairAt), checked.get(pairAt + 1)),
             RejectCode.INVALID_COMBINATION);
         Refused.when(
+            !hasWorking && desk.limits.isLevel6() && !listed.get(0).isPegged() && isBehindTheLastPrice(checked.get(0)),
+            RejectCode.INVALID_COMBINATION);
+        Refused.when(
             orders.openCount(account, instrument) + listed.size() > instrument.definition.maxOpenOrders(),
             RejectCode.TOO_MANY_OPEN_ORDERS);
-        for (int i = 0; i < listed.size(); i++)
-        {
-            if (0 != command.trailingBps[i])
-            {
-                ModelTrailingStops.follow(checked.get(i), listed.get(i), command.trailingBps[i]);
-            }
-        }
-        accept(new ModelList(orders.nextOrderId, account, command.contingencyType, clientListId, checked));
-        return Answer.done();
+        return checked;
     }
 
     private static List<PlaceOrder> listed(final PlaceOrderList command)
@@ -131,15 +164,30 @@ final class ModelListHandler
     {
         final int trailingBps = command.trailingBps[number];
         PlaceOrder order = command.orders[number];
+        final ModelOrder checked = ModelOrderHandler.order(order, account, instrument, order.side, null, nowNs);
         if (0 != trailingBps)
         {
             ModelTrailingStops.checkDistance(order, trailingBps);
             final long fromTicks = null == working ? instrument.anchorTicks() : working.priceTicks;
             Refused.when(NULL_VALUE == order.stopPrice && NULL_VALUE == fromTicks, RejectCode.NO_LIQUIDITY);
-            order = ModelTrailingStops.withStopPrice(order, trailingBps, instrument, fromTicks);
+            order = ModelTrailingStops.trail(checked, order, trailingBps, fromTicks);
         }
-        return null == working ? desk.check(order, account, instrument, fields(command, number), nowNs) :
-            desk.checkLater(order, account, instrument, fields(command, number), nowNs);
+        if (null == working)
+        {
+            desk.check(order, checked);
+        }
+        else
+        {
+            desk.checkLater(order, checked);
+        }
+        return checked;
+    }
+
+    private static boolean isBehindTheLastPrice(final ModelOrder profit)
+    {
+        final long lastTicks = profit.instrument.lastTradeTicks;
+        return OrderType.LIMIT_MAKER == profit.type && NULL_VALUE != lastTicks &&
+            profit.accepts(lastTicks, profit.priceTicks);
     }
 
     /** One takes a profit and the other stops a loss, of the same quantity. */
@@ -152,7 +200,8 @@ final class ModelListHandler
     private static boolean isAroundThePrice(final ModelOrder profit, final ModelOrder loss)
     {
         final long profitTicks = NULL_VALUE == profit.stopTicks ? profit.priceTicks : profit.stopTicks;
-        return profit.isBuy() ? profitTicks < loss.stopTicks : profitTicks > loss.stopTicks;
+        return NULL_VALUE == profitTicks ||
+            (profit.isBuy() ? profitTicks < loss.stopTicks : profitTicks > loss.stopTicks);
     }
 
     /** Together they hold what the dearer one needs. */
@@ -160,13 +209,6 @@ final class ModelListHandler
     {
         final long both = Math.max(first.hold, second.hold);
         second.hold = both - first.hold;
-        for (final ModelOrder order : List.of(first, second))
-        {
-            if (0 != order.trailingBps && !order.hasPrice())
-            {
-                order.neededHold = both;
-            }
-        }
     }
 
     private void accept(final ModelList list)
@@ -208,6 +250,7 @@ final class ModelListHandler
             .findFirst().orElse(null);
         if (null != list)
         {
+            settlement.requestCancel(list.openBut(null).get(0), command.cancelId);
             settlement.close(list.openBut(null).get(0), OrderStatus.CANCELED, CloseReason.USER_REQUEST);
             return Answer.done();
         }

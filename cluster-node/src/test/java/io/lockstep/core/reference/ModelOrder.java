@@ -1,11 +1,15 @@
 package io.lockstep.core.reference;
 
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+
+import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -54,6 +58,16 @@ final class ModelOrder
     /** Best price since the order started trailing. */
     long bestTicks = NULL_VALUE;
     boolean isTriggered;
+
+    OrderOptions options = new OrderOptions();
+    long decremented;
+    int amendments;
+
+    /** The price of the trade that reached its stop price, while it is queued to trigger. */
+    long reachedTicks;
+
+    /** The price from which a trailing stop is expected to trail, while its hold is worked out. */
+    long trailsFromTicks;
     /** By quote quantity, and what is left does not buy one lot. */
     boolean isSpent;
     OrderStatus endStatus;
@@ -74,6 +88,20 @@ final class ModelOrder
     boolean hasPrice()
     {
         return NULL_VALUE != priceTicks;
+    }
+
+    boolean awaitsPeg()
+    {
+        return !hasPrice() && PegPriceType.NONE != options.pegPriceType;
+    }
+
+    /** The price that its peg stands for now, or NULL_VALUE. */
+    long pegTicks()
+    {
+        final List<ModelOrder> orders =
+            PegPriceType.PRIMARY_PEG == options.pegPriceType ? instrument.side(side) : instrument.opposite(side);
+        return orders.stream().map(order -> order.priceTicks).distinct().skip(options.pegOffset).findFirst()
+            .orElse(NULL_VALUE);
     }
 
     /** Whether others depend on it. */
@@ -134,6 +162,14 @@ final class ModelOrder
         {
             leaves -= fillLots;
         }
+    }
+
+    /** Of a pending order. */
+    void terms(final long newPriceTicks, final long newLots)
+    {
+        priceTicks = newPriceTicks;
+        lots = newLots;
+        leaves = newLots;
     }
 
     /** Rest, or show the next part. */

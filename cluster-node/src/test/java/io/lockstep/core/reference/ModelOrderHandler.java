@@ -9,6 +9,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;
@@ -26,7 +27,8 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class ModelOrderHandler
 {
-    private final Limits limits;
+    final Limits limits;
+    final ModelOrderLimits counts;
     private final ModelCatalog catalog;
     private final ModelLedger ledger;
     private final ModelOrders orders;
@@ -41,6 +43,7 @@ final class ModelOrderHandler
         final ModelLedger ledger,
         final ModelOrders orders,
         final ModelRates rates,
+        final ModelOrderLimits counts,
         final Settlement settlement,
         final IncomingOrders incoming)
     {
@@ -49,7 +52,8 @@ final class ModelOrderHandler
         this.ledger = ledger;
         this.orders = orders;
         this.rates = rates;
-        this.checks = new OrderChecks(ledger, orders);
+        this.counts = counts;
+        this.checks = new OrderChecks(limits, ledger, orders);
         this.settlement = settlement;
         this.incoming = incoming;
     }
@@ -68,7 +72,9 @@ final class ModelOrderHandler
         checkMayOrder(account, command.requestTimeNs, nowNs, 1);
         Refused.when(isFull(1), RejectCode.BUSY);
         final ModelOrder order =
-            check(command, account, catalog.instrument(command.instrumentId), fields, nowNs);
+            order(command, account, catalog.instrument(command.instrumentId), command.side, fields, nowNs);
+        check(command, order);
+        counts.check(List.of(order));
         accept(order);
         return Answer.done();
     }
@@ -81,36 +87,22 @@ final class ModelOrderHandler
     }
 
     /** An order that its instrument takes, with what it has to hold. */
-    ModelOrder check(
-        final PlaceOrder command,
-        final ModelAccount account,
-        final ModelInstrument instrument,
-        final String fields,
-        final long nowNs)
+    void check(final PlaceOrder command, final ModelOrder order)
     {
-        final ModelOrder order = order(command, account, instrument, command.side, fields, nowNs);
         Refused.when(
-            !Combinations.takes(instrument.status, command.orderType, command.timeInForce),
+            !Combinations.takes(order.instrument.status, command.orderType, command.timeInForce),
             RejectCode.INSTRUMENT_NOT_TRADING);
-        Refused.when(!Combinations.isValid(command, command.side), RejectCode.INVALID_COMBINATION);
-        checkNumbers(command, order, null, nowNs);
-        return order;
+        Refused.when(!Combinations.isValid(command, command.side, limits.isLevel6()), RejectCode.INVALID_COMBINATION);
+        checkNumbers(command, order, null, order.createTimeNs);
     }
 
     /** An order that its instrument takes later. */
-    ModelOrder checkLater(
-        final PlaceOrder command,
-        final ModelAccount account,
-        final ModelInstrument instrument,
-        final String fields,
-        final long nowNs)
+    void checkLater(final PlaceOrder command, final ModelOrder order)
     {
-        final ModelOrder order = order(command, account, instrument, command.side, fields, nowNs);
-        Refused.when(!Combinations.isValid(command, command.side), RejectCode.INVALID_COMBINATION);
+        Refused.when(!Combinations.isValid(command, command.side, limits.isLevel6()), RejectCode.INVALID_COMBINATION);
         order.isPending = true;
         checks.checkFields(command, order);
         checks.checkAmountsLater(order);
-        return order;
     }
 
     Answer replace(final ReplaceOrder command, final long nowNs)
@@ -144,6 +136,7 @@ final class ModelOrderHandler
         Refused.when(
             !Combinations.isReplacementValid(replacement, replaced.side), RejectCode.INVALID_COMBINATION);
         checkNumbers(replacement, order, replaced, nowNs);
+        settlement.requestCancel(replaced, target.cancelId);
         rates.add(target.accountId, nowNs);
         settlement.replace(order, replaced);
         incoming.arrive(order);
@@ -169,7 +162,7 @@ final class ModelOrderHandler
         final boolean isNewId = !newId.isEmpty() && !newId.equals(order.clientOrderId);
         final long lotSize = order.instrument.definition.lotSize();
         Refused.when(InstrumentStatus.HALT == order.instrument.status, RejectCode.INSTRUMENT_NOT_TRADING);
-        Refused.when(order.isWaiting || order.isLinked() || order.isByQuote(), RejectCode.INVALID_COMBINATION);
+        Refused.when(!isAmendable(order), RejectCode.INVALID_COMBINATION);
         Refused.when(command.quantity <= 0, RejectCode.INVALID_QUANTITY);
         Refused.when(0 != command.quantity % lotSize, RejectCode.QUANTITY_NOT_ON_LOT);
         final long lots = command.quantity / lotSize;
@@ -186,11 +179,32 @@ final class ModelOrderHandler
                 null != known && (command.isIdFreedByClose ? null == known.endStatus : !isCancelledByOwner(known)),
                 RejectCode.DUPLICATE_CLIENT_ORDER_ID);
             Refused.when(lots == order.lots, RejectCode.AMEND_NOT_SMALLER);
+        }
+        counts.countAmendment(order);
+
+        final ModelOrder partner = null == order.list ? null : order.list.partnerOf(order);
+        if (null != partner)
+        {
+            reduce(partner, lots);
+        }
+        if (isNewId)
+        {
             settlement.rename(order, newId);
         }
-        settlement.reduce(order, order.lots - lots, CloseReason.USER_REQUEST);
-        order.shown = Math.min(order.shown, order.leaves);
+        reduce(order, lots);
         return Answer.done();
+    }
+
+    private boolean isAmendable(final ModelOrder order)
+    {
+        return limits.isLevel6() ? !order.isByQuote() && !(order.isPending && order.list.isPaidByWorking()) :
+            !order.isWaiting && !order.isLinked();
+    }
+
+    private void reduce(final ModelOrder order, final long toLots)
+    {
+        settlement.reduce(order, order.lots - toLots, CloseReason.USER_REQUEST);
+        order.shown = Math.min(order.shown, order.leaves);
     }
 
     /** Returns the order that an earlier copy of this amendment renamed, so that its old id is unknown, or null. */
@@ -204,7 +218,7 @@ final class ModelOrderHandler
         final ModelOrder old = orders.find(account, command.target.clientOrderId.toString());
         final ModelOrder order = orders.find(account, newId);
         return (null == old || old.instrument.definition.instrumentId() != command.target.instrumentId) &&
-            null != order && null == order.endStatus && !order.isWaiting &&
+            null != order && null == order.endStatus && (!order.isWaiting || isAmendable(order)) &&
             order.instrument.definition.instrumentId() == command.target.instrumentId &&
             order.lots * order.instrument.definition.lotSize() == command.quantity ? order : null;
     }
@@ -243,6 +257,7 @@ final class ModelOrderHandler
             return Answer.duplicate(order);
         }
         checkOpen(order);
+        settlement.requestCancel(order, command.cancelId);
         settlement.close(order, OrderStatus.CANCELED, CloseReason.USER_REQUEST);
         return Answer.done();
     }
@@ -284,7 +299,8 @@ final class ModelOrderHandler
 
     static boolean areEnumsUnknown(final PlaceOrder command)
     {
-        return null == command.orderType || null == command.timeInForce || null == command.selfTradePrevention;
+        return null == command.orderType || null == command.timeInForce || null == command.selfTradePrevention ||
+            (null != command.options && null == command.options.pegPriceType);
     }
 
     /** The client order id of an order that its owner cancelled can be reused. */
@@ -345,7 +361,7 @@ final class ModelOrderHandler
         checks.checkAmounts(order, replaced);
     }
 
-    private static ModelOrder order(
+    static ModelOrder order(
         final PlaceOrder command,
         final ModelAccount account,
         final ModelInstrument instrument,
@@ -365,6 +381,7 @@ final class ModelOrderHandler
         order.expireTimeNs = command.expireTimeNs;
         order.createTimeNs = nowNs;
         order.requestTimeNs = command.requestTimeNs;
+        order.options = null == command.options ? order.options : command.options;
         return order;
     }
 
@@ -373,7 +390,15 @@ final class ModelOrderHandler
         return new Line("in").with("instrument", instrumentId).with("type", command.orderType)
             .with("tif", command.timeInForce).with("stp", command.selfTradePrevention).with("price", command.price)
             .with("quantity", command.quantity).with("quote", command.quoteQuantity).with("stop", command.stopPrice)
-            .with("display", command.displayQuantity).with("expire", command.expireTimeNs).toString();
+            .with("display", command.displayQuantity).with("expire", command.expireTimeNs) + options(command);
+    }
+
+    static String options(final PlaceOrder command)
+    {
+        final OrderOptions options = command.options;
+        return null == options ? "" : new Line("").with("strategy", options.strategyId)
+            .with("strategyType", options.strategyType).with("peg", options.pegPriceType)
+            .with("offset", options.pegOffset).toString();
     }
 
     private ModelOrder find(final OrderReference command)

@@ -3,6 +3,7 @@ package io.lockstep.core.reference;
 import io.lockstep.core.types.RejectCode;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -21,6 +22,7 @@ final class ModelRates
     private final ModelEvents events;
     /** Null before the first limit, when nothing counts. */
     private Limits ofAll;
+    long timeNs;
 
     /** Most orders in each span. */
     record Limits(int perTenSeconds, int perDay)
@@ -97,6 +99,14 @@ final class ModelRates
         {
             counts.merge(key(accountId, TEN_SECONDS_NS, nowNs), 1, Integer::sum);
             counts.merge(key(accountId, DAY_NS, nowNs), 1, Integer::sum);
+        }
+    }
+
+    void onFirstFill(final long accountId)
+    {
+        for (final long spanNs : List.of(TEN_SECONDS_NS, DAY_NS))
+        {
+            counts.computeIfPresent(key(accountId, spanNs, timeNs), (key, count) -> Math.max(0, count - 1));
         }
     }
 

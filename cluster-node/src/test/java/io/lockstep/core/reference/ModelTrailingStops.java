@@ -7,6 +7,7 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RejectCode;
 
 import java.math.BigInteger;
+import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -43,10 +44,10 @@ final class ModelTrailingStops
         checkDistance(command, stop.trailingBps);
         Refused.when(
             NULL_VALUE == command.stopPrice && NULL_VALUE == instrument.anchorTicks(), RejectCode.NO_LIQUIDITY);
-        final ModelOrder order = desk.check(
-            withStopPrice(command, stop.trailingBps, instrument, instrument.anchorTicks()), account, instrument, fields,
-            nowNs);
-        follow(order, command, stop.trailingBps);
+        final ModelOrder order = ModelOrderHandler.order(command, account, instrument, command.side, fields, nowNs);
+        desk.check(trail(order, command, stop.trailingBps, instrument.anchorTicks()), order);
+        follow(order, command);
+        desk.counts.check(List.of(order));
         desk.accept(order);
         return Answer.done();
     }
@@ -60,27 +61,30 @@ final class ModelTrailingStops
     }
 
     /** The order was checked with a stop price that it may not have. */
-    static void follow(final ModelOrder order, final PlaceOrder command, final int trailingBps)
+    static void follow(final ModelOrder order, final PlaceOrder command)
     {
-        order.trailingBps = trailingBps;
         order.stopTicks = NULL_VALUE == command.stopPrice ? NULL_VALUE : order.stopTicks;
     }
 
-    /** The same; without a stop price it gets one, as far from a price as that must come back. */
-    static PlaceOrder withStopPrice(
-        final PlaceOrder command, final int trailingBps, final ModelInstrument instrument, final long fromTicks)
+    /** Makes the order trail. Returns the command to check, which has an assumed stop price if it had none. */
+    static PlaceOrder trail(
+        final ModelOrder order, final PlaceOrder command, final int trailingBps, final long fromTicks)
     {
+        final long tickSize = order.instrument.definition.tickSize();
         final PlaceOrder copy = Mutations.copy(command);
+        order.trailingBps = trailingBps;
+        order.trailsFromTicks = NULL_VALUE == command.stopPrice ? fromTicks : command.stopPrice / tickSize;
         if (NULL_VALUE == command.stopPrice)
         {
-            final ModelOrder order = new ModelOrder();
-            order.instrument = instrument;
-            order.side = command.side;
-            order.type = command.orderType;
-            order.trailingBps = trailingBps;
-            copy.stopPrice = assumedStopTicks(order, fromTicks) * instrument.definition.tickSize();
+            copy.stopPrice = assumedStopTicks(order, fromTicks) * tickSize;
         }
         return copy;
+    }
+
+    static BigInteger distance(final ModelOrder order, final long fromTicks)
+    {
+        return BigInteger.valueOf(fromTicks).multiply(BigInteger.valueOf(order.trailingBps))
+            .add(WHOLE).subtract(BigInteger.ONE).divide(WHOLE);
     }
 
     /** Never where the instrument has no prices. */
@@ -88,8 +92,7 @@ final class ModelTrailingStops
     {
         final InstrumentDefinition definition = order.instrument.definition;
         final BigInteger from = BigInteger.valueOf(fromTicks);
-        final BigInteger distance = from.multiply(BigInteger.valueOf(order.trailingBps))
-            .add(WHOLE).subtract(BigInteger.ONE).divide(WHOLE);
+        final BigInteger distance = distance(order, fromTicks);
         return (IncomingOrders.isRising(order) ?
             from.add(distance).min(BigInteger.valueOf(definition.maxPrice() / definition.tickSize())) :
             from.subtract(distance).max(BigInteger.valueOf(definition.minPrice() / definition.tickSize())))

@@ -38,6 +38,7 @@ final class Mutations
         copy.expireTimeNs = order.expireTimeNs;
         copy.requestTimeNs = order.requestTimeNs;
         copy.clientOrderId.set(order.clientOrderId);
+        copy.options = order.options;
         copy.mayReuseId = order.mayReuseId;
         copy.isIdFreedByClose = order.isIdFreedByClose;
         return copy;

@@ -1,5 +1,7 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.sbe.FeatureLevel;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,7 @@ import java.util.Map;
  */
 public final class OracleRun
 {
+    private static final int GOLDEN_LEVEL = 5;
     private static final int SHOWN = 12;
     private static final int OFTEN = 10;
     private static final int WHOLE_EVERY = 16;
@@ -29,7 +32,7 @@ public final class OracleRun
     /** Null, or how and where the two differ. */
     Mismatch run(final Coverage coverage)
     {
-        final Differential differential = new Differential(coverage, auditEvery, WHOLE_EVERY);
+        final Differential differential = new Differential(coverage, auditEvery, WHOLE_EVERY, featureLevel());
         final Workload workload = new Workload(seed, differential.reference());
         if (0 == seed % 3)
         {
@@ -54,6 +57,12 @@ public final class OracleRun
         }
     }
 
+    /** Logs of lower levels must replay, so every sixth seed runs the rules of level 5. */
+    private int featureLevel()
+    {
+        return 4 == seed % 6 ? GOLDEN_LEVEL : FeatureLevel.LATEST;
+    }
+
     private void give(final Differential differential, final Command command)
     {
         given.add(command);
@@ -64,7 +73,7 @@ public final class OracleRun
     String report(final Mismatch mismatch)
     {
         final Shrinker shrinker = new Shrinker(
-            given, mismatch, mismatch.isOfState() ? 1 : Integer.MAX_VALUE, SHRINK_LIMIT_NS);
+            given, mismatch, mismatch.isOfState() ? 1 : Integer.MAX_VALUE, SHRINK_LIMIT_NS, featureLevel());
         return "seed " + seed + " command " + given.size() + ": " + mismatch.getMessage() + "\nthe last commands:\n" +
             CommandText.of(given.subList(Math.max(0, given.size() - SHOWN), given.size())) +
             "\nas few commands as show it (" + shrinker.commands().size() + "):\n" +
@@ -79,7 +88,13 @@ public final class OracleRun
      */
     public static List<Command> commands(final long seed, final int commands)
     {
-        final ReferenceExchange reference = new ReferenceExchange();
+        return commands(seed, commands, GOLDEN_LEVEL);
+    }
+
+    /** The same with the commands of a feature level. Those of level 5 never change: the golden run depends on them. */
+    public static List<Command> commands(final long seed, final int commands, final int featureLevel)
+    {
+        final ReferenceExchange reference = new ReferenceExchange(featureLevel);
         final Workload workload = new Workload(seed, reference);
         final List<Command> all = new ArrayList<>(WorkloadSetUp.commands(WorkloadIds.of(seed)));
         all.forEach(command -> give(reference, command));

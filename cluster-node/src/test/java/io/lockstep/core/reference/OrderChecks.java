@@ -16,11 +16,13 @@ final class OrderChecks
 {
     private static final BigInteger TWENTY = BigInteger.valueOf(20);
 
+    private final Limits limits;
     private final ModelLedger ledger;
     private final ModelOrders orders;
 
-    OrderChecks(final ModelLedger ledger, final ModelOrders orders)
+    OrderChecks(final Limits limits, final ModelLedger ledger, final ModelOrders orders)
     {
+        this.limits = limits;
         this.ledger = ledger;
         this.orders = orders;
     }
@@ -30,9 +32,11 @@ final class OrderChecks
     {
         final ModelInstrument instrument = order.instrument;
         final InstrumentDefinition definition = instrument.definition;
-        if (NULL_VALUE != command.price)
+        final boolean isPeggedNow = command.isPegged() && !Combinations.isConditional(order.type) && !order.isPending;
+        if (NULL_VALUE != command.price || isPeggedNow)
         {
-            order.priceTicks = ticks(command.price, definition);
+            order.priceTicks = isPeggedNow ? order.pegTicks() : ticks(command.price, definition);
+            Refused.when(!order.hasPrice(), RejectCode.NO_LIQUIDITY);
             Refused.when(
                 !Combinations.isConditional(order.type) && !order.isPending &&
                 (order.priceTicks < instrument.lowestTicks() || order.priceTicks > instrument.highestTicks()),
@@ -126,7 +130,7 @@ final class OrderChecks
     /** What the fields of an order come to that is placed later. A MARKET order's value is not known before that. */
     void checkAmountsLater(final ModelOrder order)
     {
-        if (Combinations.hasLimitPrice(order.type) || Combinations.isConditional(order.type))
+        if (order.hasPrice() || Combinations.isConditional(order.type))
         {
             final InstrumentDefinition definition = order.instrument.definition;
             final BigInteger notional = notional(order, null);
@@ -147,6 +151,19 @@ final class OrderChecks
         final ModelInstrument instrument = order.instrument;
         final boolean isConditional = Combinations.isConditional(order.type);
         final boolean isMarket = OrderType.MARKET == order.type;
+        if (order.list.isPaidByWorking() &&
+            order.lots * instrument.definition.lotSize() < instrument.definition.minQuantity())
+        {
+            return CloseReason.NOTIONAL;
+        }
+        if (!isConditional && order.awaitsPeg())
+        {
+            order.priceTicks = order.pegTicks();
+            if (!order.hasPrice())
+            {
+                return CloseReason.NO_LIQUIDITY;
+            }
+        }
         if (!isConditional && !isMarket &&
             (order.priceTicks < instrument.lowestTicks() || order.priceTicks > instrument.highestTicks()))
         {
@@ -158,6 +175,7 @@ final class OrderChecks
             return CloseReason.NO_LIQUIDITY;
         }
         final long stopTicks = order.stopTicks;
+        order.trailsFromTicks = NULL_VALUE == stopTicks ? instrument.lastTradeTicks : stopTicks;
         order.stopTicks = isConditional && NULL_VALUE == stopTicks ?
             ModelTrailingStops.assumedStopTicks(order, instrument.lastTradeTicks) : stopTicks;
         final BigInteger notional = notional(order, trial);
@@ -174,6 +192,24 @@ final class OrderChecks
         }
         order.neededHold = hold.longValueExact();
         return order.neededHold > funds(order, null) ? CloseReason.INSUFFICIENT_BALANCE : CloseReason.NONE;
+    }
+
+    /** Why a triggered stop cannot have its pegged price; NONE when it can. */
+    CloseReason whyNotPegged(final ModelOrder order)
+    {
+        if (NULL_VALUE == order.pegTicks())
+        {
+            return CloseReason.NO_LIQUIDITY;
+        }
+        final InstrumentDefinition definition = order.instrument.definition;
+        final BigInteger notional = order.instrument.notional(order.pegTicks(), order.lots);
+        if (!isLong(notional) || notional.longValueExact() < definition.minNotional() ||
+            notional.longValueExact() > definition.maxNotional())
+        {
+            return CloseReason.NOTIONAL;
+        }
+        return order.isBuy() && notional.longValueExact() > funds(order, order) ?
+            CloseReason.INSUFFICIENT_BALANCE : CloseReason.NONE;
     }
 
     private static boolean wouldTake(final ModelOrder order, final long atTicks)
@@ -200,7 +236,7 @@ final class OrderChecks
         return order.instrument.notional(order.hasPrice() ? order.priceTicks : order.stopTicks, order.lots);
     }
 
-    private static BigInteger hold(final ModelOrder order, final Trial trial)
+    private BigInteger hold(final ModelOrder order, final Trial trial)
     {
         final ModelInstrument instrument = order.instrument;
         if (!order.isBuy())
@@ -220,7 +256,10 @@ final class OrderChecks
         {
             return trial.quoteAmount();
         }
-        final BigInteger atStop = instrument.notional(order.stopTicks, order.lots);
+        final BigInteger atStop = 0 == order.trailingBps || !limits.isLevel6() ?
+            instrument.notional(order.stopTicks, order.lots) :
+            instrument.notional(order.trailsFromTicks, order.lots).add(
+                instrument.notional(ModelTrailingStops.distance(order, order.trailsFromTicks).longValue(), order.lots));
         return atStop.add(atStop.add(TWENTY).subtract(BigInteger.ONE).divide(TWENTY));
     }
 

@@ -59,7 +59,7 @@ final class OrderListGenerator
         return list;
     }
 
-    private PlaceOrderList oco(final ModelInstrument instrument, final long accountId)
+    PlaceOrderList oco(final ModelInstrument instrument, final long accountId)
     {
         final PlaceOrderList list = list(ContingencyType.OCO, instrument, accountId);
         pair(list, 0, instrument, chance.of(Side.values()), maker.lots(instrument), mode());
@@ -75,10 +75,16 @@ final class OrderListGenerator
     /** Often one that is filled soon, with others that take back what it brings. */
     private PlaceOrderList withWorkingOrder(final ModelInstrument instrument, final long accountId)
     {
+        return withWorkingOrder(instrument, accountId, null);
+    }
+
+    /** The working order has the given side, or any. */
+    PlaceOrderList withWorkingOrder(final ModelInstrument instrument, final long accountId, final Side givenSide)
+    {
         final PlaceOrderList list =
             list(chance.of(ContingencyType.OTO, ContingencyType.OTOCO), instrument, accountId);
         final SelfTradePrevention mode = mode();
-        final Side side = chance.of(Side.values());
+        final Side side = null == givenSide ? chance.of(Side.values()) : givenSide;
         final long lots = maker.lots(instrument);
         final PlaceOrder working = maker.limit(instrument, side, maker.nearTicks(instrument), lots);
         working.orderType = chance.oneIn(4) ? OrderType.LIMIT_MAKER : OrderType.LIMIT;
@@ -197,6 +203,11 @@ final class OrderListGenerator
     /** The same with one thing changed, in a way that a message can say. */
     PlaceOrderList spoiled(final PlaceOrderList list)
     {
+        return spoil(list, copy(list));
+    }
+
+    static PlaceOrderList copy(final PlaceOrderList list)
+    {
         final PlaceOrderList copy = new PlaceOrderList();
         copy.accountId = list.accountId;
         copy.instrumentId = list.instrumentId;
@@ -207,6 +218,11 @@ final class OrderListGenerator
             put(list.orders[i], copy.orders[i], list.orders[0].selfTradePrevention);
             copy.trailingBps[i] = list.trailingBps[i];
         }
+        return copy;
+    }
+
+    private PlaceOrderList spoil(final PlaceOrderList list, final PlaceOrderList copy)
+    {
         switch (chance.below(10))
         {
             case 0:
@@ -257,7 +273,7 @@ final class OrderListGenerator
         }
     }
 
-    private Command cancel()
+    Command cancel()
     {
         final List<ModelList> open = workload.exchange.orders.openLists();
         final ListReference command = new ListReference();

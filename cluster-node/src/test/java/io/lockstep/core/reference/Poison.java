@@ -75,6 +75,14 @@ final class Poison
         {
             if (field.getType() == RequestId.class)
             {
+                if (null == field.get(content))
+                {
+                    continue;
+                }
+                if (null == field.get(copy))
+                {
+                    field.set(copy, new RequestId());
+                }
                 final RequestId id = (RequestId)field.get(copy);
                 id.set((RequestId)field.get(content));
                 if (chance.percent(percent))
@@ -131,7 +139,7 @@ final class Poison
     {
         for (final Field field : from.getClass().getFields())
         {
-            if (field.getType() == RequestId.class)
+            if (field.getType() == RequestId.class && Modifier.isFinal(field.getModifiers()))
             {
                 ((RequestId)field.get(to)).set((RequestId)field.get(from));
             }

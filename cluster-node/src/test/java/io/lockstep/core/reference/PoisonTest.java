@@ -1,5 +1,6 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.sbe.FeatureLevel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,7 +41,7 @@ class PoisonTest
 
     private static long run(final long seed)
     {
-        final Differential differential = new Differential(new Coverage(), 500, 1);
+        final Differential differential = new Differential(new Coverage(), 500, 1, FeatureLevel.LATEST);
         WorkloadSetUp.commands(WorkloadIds.of(seed)).forEach(differential::apply);
         final Workload workload = new Workload(seed, differential.reference());
         final Chance chance = new Chance(~seed);

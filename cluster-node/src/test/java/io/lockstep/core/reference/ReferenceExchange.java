@@ -17,6 +17,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 
@@ -29,26 +30,42 @@ import java.util.function.Supplier;
  */
 public final class ReferenceExchange implements CommandTarget<Answer>
 {
-    final Limits limits = new Limits();
+    final Limits limits;
     final ModelEvents events = new ModelEvents();
-    final ModelLedger ledger = new ModelLedger(limits);
-    final ModelCatalog catalog = new ModelCatalog(limits, ledger, events);
-    final ModelOrders orders = new ModelOrders(limits);
-    final ModelFees fees = new ModelFees(limits, catalog, events);
-    final ModelMoney money = new ModelMoney(limits, catalog, ledger, events);
-    private final Settlement settlement = new Settlement(limits, ledger, orders, fees, events);
-    private final IncomingOrders incoming = new IncomingOrders(new OrderChecks(ledger, orders), settlement, events);
-    final ModelRates rates = new ModelRates(catalog, events);
-    private final ModelOrderHandler desk =
-        new ModelOrderHandler(limits, catalog, ledger, orders, rates, settlement, incoming);
-    private final ModelStates states =
-        new ModelStates(catalog, orders, desk, settlement, incoming, events);
-    private final ModelTrailingStops trailingStops = new ModelTrailingStops(catalog, desk);
-    private final ModelListHandler lists =
-        new ModelListHandler(catalog, orders, desk, rates, settlement, incoming, events);
-    final ModelCountdowns countdowns = new ModelCountdowns(catalog, desk);
+    final ModelLedger ledger;
+    final ModelCatalog catalog;
+    final ModelOrders orders;
+    final ModelFees fees;
+    final ModelMoney money;
+    final ModelRates rates;
+    final ModelOrderLimits counts;
+    final ModelCountdowns countdowns;
+    private final ModelOrderHandler desk;
+    private final ModelStates states;
+    private final ModelTrailingStops trailingStops;
+    private final ModelListHandler lists;
     long chainId;
     private long nowNs;
+
+    /** @param featureLevel 5 or higher. */
+    public ReferenceExchange(final int featureLevel)
+    {
+        limits = new Limits(featureLevel);
+        ledger = new ModelLedger(limits);
+        catalog = new ModelCatalog(limits, ledger, events);
+        orders = new ModelOrders(limits);
+        fees = new ModelFees(limits, catalog, events);
+        money = new ModelMoney(limits, catalog, ledger, events);
+        rates = new ModelRates(catalog, events);
+        counts = new ModelOrderLimits(catalog, orders, events);
+        final Settlement settlement = new Settlement(limits, ledger, orders, fees, rates, events);
+        final IncomingOrders incoming = new IncomingOrders(new OrderChecks(limits, ledger, orders), settlement, events);
+        desk = new ModelOrderHandler(limits, catalog, ledger, orders, rates, counts, settlement, incoming);
+        states = new ModelStates(catalog, orders, desk, settlement, incoming, events);
+        trailingStops = new ModelTrailingStops(catalog, desk);
+        lists = new ModelListHandler(catalog, orders, desk, rates, settlement, incoming, events);
+        countdowns = new ModelCountdowns(catalog, desk);
+    }
 
     /**
      * @param timestampNs cluster time; one behind the last counts as the last.
@@ -56,6 +73,7 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     public void advanceTime(final long timestampNs)
     {
         nowNs = Math.max(nowNs, timestampNs);
+        rates.timeNs = nowNs;
         money.advanceTime(nowNs);
         desk.expire(nowNs);
         countdowns.end(nowNs);
@@ -267,6 +285,12 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     public Answer setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
         return answer(Subject.account(accountId), () -> rates.set(accountId, perTenSeconds, perDay));
+    }
+
+    @Override
+    public Answer setOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        return answer(Subject.instrument(instrumentId), () -> counts.set(instrumentId, limits));
     }
 
     private Answer move(final MoneyCommand command, final BalanceReason kind)

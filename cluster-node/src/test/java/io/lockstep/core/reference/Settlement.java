@@ -2,8 +2,13 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
 
 import java.util.List;
+import java.util.stream.Stream;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /** The reference model's effects of accepting, filling and closing orders. It is the only class that moves a hold. */
 final class Settlement implements Matching.Effects
@@ -12,6 +17,7 @@ final class Settlement implements Matching.Effects
     private final ModelLedger ledger;
     private final ModelOrders orders;
     private final ModelFees fees;
+    private final ModelRates rates;
     private final ModelEvents events;
 
     Settlement(
@@ -19,18 +25,69 @@ final class Settlement implements Matching.Effects
         final ModelLedger ledger,
         final ModelOrders orders,
         final ModelFees fees,
+        final ModelRates rates,
         final ModelEvents events)
     {
         this.limits = limits;
         this.ledger = ledger;
         this.orders = orders;
         this.fees = fees;
+        this.rates = rates;
         this.events = events;
+    }
+
+    private void add(final ModelOrder order)
+    {
+        orders.add(order);
+        if (!order.options.isEmpty())
+        {
+            events.orderOptionsSet(order);
+        }
+    }
+
+    /** The last check of a cancel. */
+    void requestCancel(final ModelOrder order, final RequestId cancelId)
+    {
+        if (null != cancelId)
+        {
+            Refused.when(!cancelId.isValid(), RejectCode.INVALID_REQUEST_ID);
+            events.cancelRequested(order, cancelId);
+        }
+    }
+
+    void changeHold(final ModelOrder order, final long more)
+    {
+        if (0 != more)
+        {
+            order.hold += more;
+            events.orderHoldRaised(
+                order, more, ledger.change(order.account.accountId, order.payAssetId(), -more, more));
+        }
+    }
+
+    /** From level 6 on: the stops that the last price has reached start to trail, or queue up to trigger. */
+    void queueReached(final ModelInstrument instrument)
+    {
+        while (limits.isLevel6() && null != IncomingOrders.nextReached(instrument))
+        {
+            final ModelOrder order = IncomingOrders.nextReached(instrument);
+            if (instrument.waiting.remove(order) && 0 != order.trailingBps)
+            {
+                instrument.follow(order);
+                events.orderFollowing(order);
+            }
+            else
+            {
+                instrument.followers.remove(order);
+                order.reachedTicks = instrument.lastTradeTicks;
+                instrument.reached.add(order);
+            }
+        }
     }
 
     void accept(final ModelOrder order)
     {
-        orders.add(order);
+        add(order);
         ledger.open(order.account.accountId, order.receiveAssetId());
         final Leg after = 0 == order.hold ? ledger.balance(order.account.accountId, order.payAssetId()) :
             ledger.change(order.account.accountId, order.payAssetId(), -order.hold, order.hold);
@@ -41,7 +98,7 @@ final class Settlement implements Matching.Effects
     void replace(final ModelOrder order, final ModelOrder replaced)
     {
         orders.end(replaced, OrderStatus.CANCELED, CloseReason.REPLACED);
-        orders.add(order);
+        add(order);
         final long more = order.hold - replaced.hold;
         final Leg after = ledger.change(order.account.accountId, order.payAssetId(), -more, more);
         events.orderReplaced(order, replaced, replaced.hold, order.account.nextSeq(), after);
@@ -99,7 +156,7 @@ final class Settlement implements Matching.Effects
         order.isPending = true;
         order.isWaiting = true;
         order.hold = 0;
-        orders.add(order);
+        add(order);
         events.orderPending(order, order.account.nextSeq());
     }
 
@@ -130,14 +187,11 @@ final class Settlement implements Matching.Effects
     /** A stop price was reached: the order is on its own, and holds what it needs for that. */
     void trigger(final ModelOrder order)
     {
+        final long wholeHold =
+            order.hold + (null == order.list ? 0 : order.list.openBut(order).stream().mapToLong(o -> o.hold).sum());
         closeOthers(order, OrderStatus.EXPIRED);
-        final long more = order.neededHold - order.hold;
-        if (more > 0)
-        {
-            order.hold += more;
-            events.orderHoldRaised(
-                order, more, ledger.change(order.account.accountId, order.payAssetId(), -more, more));
-        }
+        final long neededHold = 0 != order.trailingBps && !order.hasPrice() ? wholeHold : order.neededHold;
+        changeHold(order, Math.max(0, neededHold - order.hold));
     }
 
     /** The old id is as good as forgotten. */
@@ -148,16 +202,27 @@ final class Settlement implements Matching.Effects
         events.orderRenamed(order, before);
     }
 
-    /** An order with a limit price shrinks where it is. */
+    /** An order shrinks where it is. */
     void reduce(final ModelOrder order, final long lots, final CloseReason reason)
     {
+        long kept = order.hold - order.hold / order.leaves * lots;
         order.leaves -= lots;
         order.lots -= lots;
-        final long released = order.isBuy() ?
-            order.instrument.notional(order.priceTicks, lots).longValueExact() :
-            Math.multiplyExact(lots, order.instrument.basePerLot);
-        order.hold -= released;
-        final Leg after = ledger.change(order.account.accountId, order.payAssetId(), released, -released);
+        order.decremented += CloseReason.SELF_TRADE == reason && limits.isLevel6() ? lots : 0;
+        if (!order.isPending)
+        {
+            final long price = order.hasPrice() ? order.priceTicks : order.stopTicks;
+            final long cost = order.isBuy() ?
+                order.instrument.notional(price, order.leaves).longValue() : order.leaves * order.instrument.basePerLot;
+            final boolean isExact = order.hasPrice() || !order.isBuy();
+            order.neededHold = isExact ? cost : cost + (cost - 1) / 20 + 1;
+            kept = isExact ? Math.min(kept, cost) : kept;
+        }
+
+        final long released = order.hold - kept;
+        order.hold = kept;
+        final Leg after = 0 == released ? Leg.NONE :
+            ledger.change(order.account.accountId, order.payAssetId(), released, -released);
         events.orderReduced(order, order.account.nextSeq(), reason, lots, released, after);
     }
 
@@ -165,6 +230,23 @@ final class Settlement implements Matching.Effects
     public void fill(final ModelOrder taker, final ModelOrder maker, final long lots)
     {
         trade(taker, maker, maker.priceTicks, lots, false);
+        queueReached(taker.instrument);
+    }
+
+    @Override
+    public void prevent(final ModelOrder taker, final ModelOrder maker, final long lots)
+    {
+        if (limits.isLevel6())
+        {
+            final long takerLots = taker.isByQuote() ? NULL_VALUE : taker.leaves;
+            switch (taker.selfTradePrevention)
+            {
+                case EXPIRE_TAKER -> events.selfTradePrevented(taker, maker, takerLots, NULL_VALUE);
+                case EXPIRE_MAKER -> events.selfTradePrevented(taker, maker, NULL_VALUE, maker.leaves);
+                case EXPIRE_BOTH -> events.selfTradePrevented(taker, maker, takerLots, maker.leaves);
+                default -> events.selfTradePrevented(taker, maker, lots, lots);
+            }
+        }
     }
 
     @Override
@@ -221,6 +303,13 @@ final class Settlement implements Matching.Effects
         trade.sellerSeq = trade.seller.account.nextSeq();
         instrument.onTrade(atTicks);
         events.trade(trade);
+        Stream.of(taker, maker).filter(order -> limits.isLevel6() && order.cum == lots)
+            .forEach(order -> rates.onFirstFill(order.account.accountId));
+        final ModelList list = trade.buyer.list;
+        if (null != list && list.isPaidByWorking() && list.isWorking(trade.buyer))
+        {
+            changeHold(list.orders().get(1), trade.baseAmount - trade.buyerFee);
+        }
         executed(trade.buyer);
         executed(trade.seller);
         endIfDone(maker);
@@ -277,9 +366,9 @@ final class Settlement implements Matching.Effects
 
     private int rate(final ModelOrder order, final ModelTrade trade)
     {
-        final ModelFees.Rates rates = fees.of(order.account, order.instrument);
+        final ModelFees.Rates own = fees.of(order.account, order.instrument);
         final boolean isTaker = order.isBuy() == trade.isBuyerTaker;
-        return isTaker && !trade.isAuction ? rates.takerPpm() : rates.makerPpm();
+        return isTaker && !trade.isAuction ? own.takerPpm() : own.makerPpm();
     }
 
     /** A fill ends an order of which nothing is left, neither of its quantity nor of its hold. */

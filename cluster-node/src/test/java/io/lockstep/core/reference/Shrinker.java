@@ -7,6 +7,7 @@ import java.util.List;
 final class Shrinker
 {
     private final int auditEvery;
+    private final int featureLevel;
     private final long deadlineNs;
     private List<Command> commands;
     private Mismatch mismatch;
@@ -17,8 +18,14 @@ final class Shrinker
      * @param auditEvery so many commands whole states are compared.
      * @param limitNs    time to take at most.
      */
-    Shrinker(final List<Command> commands, final Mismatch mismatch, final int auditEvery, final long limitNs)
+    Shrinker(
+        final List<Command> commands,
+        final Mismatch mismatch,
+        final int auditEvery,
+        final long limitNs,
+        final int featureLevel)
     {
+        this.featureLevel = featureLevel;
         this.auditEvery = auditEvery;
         this.deadlineNs = System.nanoTime() + limitNs;
         this.commands = commands;
@@ -63,7 +70,7 @@ final class Shrinker
 
     private void keepIfDiffers(final List<Command> candidates)
     {
-        final Differential differential = new Differential(new Coverage(), auditEvery, 1);
+        final Differential differential = new Differential(new Coverage(), auditEvery, 1, featureLevel);
         for (int i = 0; i < candidates.size(); i++)
         {
             try

@@ -7,6 +7,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 
@@ -87,7 +88,10 @@ final class StateText implements StateVisitor
             .with("lots", order.quantityLots()).with("leaves", order.leavesLots()).with("cum", order.cumLots())
             .with("cumQuote", order.cumQuoteAmount()).with("hold", order.heldAmount())
             .with("waits", order.isWaiting()).with("shown", order.isWaiting() ? 0 : order.shownLots())
-            .with("request", order.requestTimeNs()));
+            .with("request", order.requestTimeNs()).with("strategy", order.strategyId())
+            .with("strategyType", order.strategyType()).with("peg", order.pegPriceType())
+            .with("offset", order.pegOffset()).with("decremented", order.decrementedLots())
+            .with("amendments", order.amendmentCount()));
     }
 
     @Override
@@ -150,6 +154,12 @@ final class StateText implements StateVisitor
     }
 
     @Override
+    public void onOrderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        add(new Line("LIMITS").with("instrument", instrumentId).with("are", limits));
+    }
+
+    @Override
     public void onPendingOrder(final boolean isDue)
     {
         add(new Line("PENDING_ORDER").with("due", isDue));
@@ -201,6 +211,7 @@ final class StateText implements StateVisitor
             .with("account", list.account().accountId).with("type", list.type()).with("client", list.clientListId())));
         exchange.countdowns.inOrder().forEach(
             countdown -> onCountdown(countdown.accountId(), countdown.instrumentId(), countdown.deadlineNs()));
+        exchange.counts.limits.forEach(this::onOrderLimits);
         exchange.rates.show(exchange.nowNs(), this);
     }
 
@@ -260,7 +271,10 @@ final class StateText implements StateVisitor
         add(new Line("OPEN").with("order", order.orderId).with("side", order.side).with("price", order.priceTicks)
             .with("stop", order.stopTicks).with("lots", order.lots).with("leaves", order.leaves)
             .with("cum", order.cum).with("cumQuote", order.cumQuote).with("hold", order.hold)
-            .with("waits", order.isWaiting).with("shown", order.shown).with("request", order.requestTimeNs));
+            .with("waits", order.isWaiting).with("shown", order.shown).with("request", order.requestTimeNs)
+            .with("strategy", order.options.strategyId).with("strategyType", order.options.strategyType)
+            .with("peg", order.options.pegPriceType).with("offset", order.options.pegOffset)
+            .with("decremented", order.decremented).with("amendments", order.amendments));
     }
 
     @Override

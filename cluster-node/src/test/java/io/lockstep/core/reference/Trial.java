@@ -40,6 +40,11 @@ final class Trial implements Matching.Effects
     }
 
     @Override
+    public void prevent(final ModelOrder taker, final ModelOrder maker, final long fillLots)
+    {
+    }
+
+    @Override
     public void expireMaker(final ModelOrder maker)
     {
         // Its copy has left the copy of the book: it is passed over.

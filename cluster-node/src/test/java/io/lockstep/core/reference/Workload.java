@@ -44,6 +44,7 @@ final class Workload
     private final MoneyGenerator cashier;
     private final EdgeCaseGenerator baits;
     private final OrderListGenerator lists;
+    private final OptionsGenerator options;
     private final Deque<Supplier<Command>> script = new ArrayDeque<>();
     private final List<Command> recent = new ArrayList<>();
     private long timestampNs = WorkloadSetUp.START_NS;
@@ -62,6 +63,7 @@ final class Workload
         this.cashier = new MoneyGenerator(this);
         this.baits = new EdgeCaseGenerator(this);
         this.lists = new OrderListGenerator(this);
+        this.options = new OptionsGenerator(this);
     }
 
     Command next()
@@ -123,7 +125,13 @@ final class Workload
         }
     }
 
+    /** The choices of level 5 draw no other random numbers, because the golden run depends on them. */
     private Command choose()
+    {
+        return exchange.limits.isLevel6() && chance.oneIn(6) ? options.next() : chooseOfLevel5();
+    }
+
+    private Command chooseOfLevel5()
     {
         final int kind = chance.below(1_000);
         if (kind < 5)
@@ -402,10 +410,11 @@ final class Workload
         to.expireTimeNs = from.expireTimeNs;
         to.requestTimeNs = from.requestTimeNs;
         to.clientOrderId.set(from.clientOrderId);
+        to.options = from.options;
     }
 
     /** Around the price at which the instrument trades, without what its message does not have. */
-    private Command trailingStop()
+    Command trailingStop()
     {
         final ModelInstrument instrument = instrument();
         final PlaceTrailingStop stop = new PlaceTrailingStop();
@@ -448,7 +457,11 @@ final class Workload
 
     Command amend()
     {
-        final ModelOrder order = chance.oneIn(6) ? anyOrderEver() : openOrder();
+        return amend(chance.oneIn(6) ? anyOrderEver() : openOrder());
+    }
+
+    Command amend(final ModelOrder order)
+    {
         final AmendOrder command = new AmendOrder();
         copyTo(target(order), command.target);
         final boolean hasLots = null != order && NULL_VALUE != order.lots;

@@ -1,5 +1,7 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.sbe.FeatureLevel;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -35,7 +37,7 @@ final class WorkloadIds
 
     static WorkloadIds of(final long seed)
     {
-        return new WorkloadIds(seed, new Limits());
+        return new WorkloadIds(seed, new Limits(FeatureLevel.LATEST));
     }
 
     private List<Long> ids(

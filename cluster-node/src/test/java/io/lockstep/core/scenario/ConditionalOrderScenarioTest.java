@@ -126,7 +126,7 @@ class ConditionalOrderScenarioTest
     }
 
     @Test
-    void shouldWaitOutsideOfTheBookAndBeCancelledButNotChanged()
+    void shouldWaitOutsideOfTheBookAndBeAmendedOrCancelledButNotReplaced()
     {
         Scenario.simple().run(Scenario.FUNDS).run("""
             place 7 c1 BUY STOP_LOSS_LIMIT 3@7 stop:6
@@ -136,11 +136,11 @@ class ConditionalOrderScenarioTest
             place 8 s1 SELL LIMIT_MAKER 3@7
             => ACCEPTED #2 hold 3 of 1 (97/3 v2)
             amend 7 c1 2
-            => REJECTED INVALID_COMBINATION
+            => REDUCED #1 USER_REQUEST by 1 leaves 2 release 7 (986/14 v3)
             replace 7 c1 c2 LIMIT 2@6
             => REJECTED INVALID_COMBINATION
             cancel 7 c1
-            => CANCELED #1 USER_REQUEST leaves 3 release 21 (1000/0 v3)
+            => CANCELED #1 USER_REQUEST leaves 2 release 14 (1000/0 v4)
             query 7 c1
             => STATUS #1 CANCELED cum 0 for 0
             cancel 7 c1
@@ -315,6 +315,7 @@ class ConditionalOrderScenarioTest
             => TRADE 1 #6 buys 1@6 of #3 fees 0,0 refund 0 leaves 0,1 buyer (994/0 v3)(101/0 v2) seller (98/1 v3)(1006/0 v2) revenue (-)(-)
             => TRIGGERED #1 by 6
             => TRADE 2 #1 buys 1@6 of #3 fees 0,0 refund 1 leaves 2,0 buyer (973/21 v4)(99/2 v4) seller (98/0 v4)(1012/0 v3) revenue (-)(-)
+            => PREVENTED #1 with #4 takes -,1
             => EXPIRED #4 SELF_TRADE leaves 1 release 1 (100/1 v5)
             => TRIGGERED #2 by 6
             => EXPIRED #2 BUDGET_SPENT leaves 1 release 7 (980/14 v5)

@@ -9,7 +9,9 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -241,5 +243,41 @@ public final class EventText implements ExchangeEvents
     {
         lines.add("FOLLOWING #" + order.orderId() + " by " + order.trailingBps() + " from " +
             (Quantities.NULL_VALUE == priceTicks ? "-" : priceTicks));
+    }
+
+    @Override
+    public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+        lines.add("ORDER_LIMITS " + (0 == instrumentId ? "*" : instrumentId) + " orders " + limits.maxOrders() +
+            ", algo " + limits.maxAlgoOrders() + ", icebergs " + limits.maxIcebergOrders() + ", lists " +
+            limits.maxOrderLists() + ", amendments " + limits.maxAmendments());
+    }
+
+    @Override
+    public void onOrderOptionsSet(final Order order)
+    {
+        final boolean hasStrategy = Quantities.NULL_VALUE != order.strategyId();
+        lines.add("OPTIONS #" + order.orderId() + (hasStrategy ? " strategy " + order.strategyId() : "") +
+            (PegPriceType.NONE == order.pegPriceType() ? "" : " " + order.pegPriceType() + " " + order.pegOffset()));
+    }
+
+    @Override
+    public void onOrderPegged(final Order order)
+    {
+        lines.add("PEGGED #" + order.orderId() + " at " + order.priceTicks());
+    }
+
+    @Override
+    public void onCancelRequested(final Order order, final RequestId cancelId)
+    {
+        lines.add("CANCEL " + cancelId + " of #" + order.orderId());
+    }
+
+    @Override
+    public void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
+    {
+        lines.add("PREVENTED #" + taker.orderId() + " with #" + maker.orderId() + " takes " +
+            (Quantities.NULL_VALUE == takerLots ? "-" : takerLots) + "," +
+            (Quantities.NULL_VALUE == makerLots ? "-" : makerLots));
     }
 }

@@ -134,9 +134,11 @@ class IcebergScenarioTest
             place 7 b2 BUY MARKET 3
             => ACCEPTED #5 hold 10 of 2 (990/10 v4)
             => TRADE 1 #5 buys 2@5 of #1 fees 0,0 refund 0 leaves 1,7 buyer (990/0 v5)(101/1 v3) seller (91/7 v3)(1010/0 v2) revenue (-)(-)
+            => PREVENTED #5 with #2 takes 1,-
             => EXPIRED #5 SELF_TRADE leaves 1 release 0 (-)
             place 7 b3 BUY LIMIT/FOK/EXPIRE_MAKER 16@5
             => ACCEPTED #6 hold 80 of 2 (910/80 v6)
+            => PREVENTED #6 with #2 takes -,1
             => EXPIRED #2 SELF_TRADE leaves 1 release 1 (102/0 v4)
             => TRADE 2 #6 buys 2@5 of #3 fees 0,0 refund 0 leaves 14,7 buyer (910/70 v7)(104/0 v5) seller (91/7 v3)(1010/0 v2) revenue (-)(-)
             => TRADE 3 #6 buys 2@5 of #1 fees 0,0 refund 0 leaves 12,5 buyer (910/60 v8)(106/0 v6) seller (91/5 v4)(1020/0 v3) revenue (-)(-)
@@ -160,6 +162,7 @@ class IcebergScenarioTest
             => ACCEPTED #2 hold 1 of 1 (99/1 v2)
             place 7 b1 BUY LIMIT/IOC/EXPIRE_MAKER 2@5
             => ACCEPTED #3 hold 10 of 2 (990/10 v2)
+            => PREVENTED #3 with #1 takes -,9
             => EXPIRED #1 SELF_TRADE leaves 9 release 9 (100/0 v3)
             => TRADE 1 #3 buys 1@5 of #2 fees 0,0 refund 0 leaves 1,0 buyer (990/5 v3)(101/0 v4) seller (99/0 v3)(1005/0 v2) revenue (-)(-)
             => EXPIRED #3 IOC_REMAINDER leaves 1 release 5 (995/0 v4)

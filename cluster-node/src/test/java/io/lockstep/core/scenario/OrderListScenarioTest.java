@@ -90,45 +90,47 @@ class OrderListScenarioTest
             => ACCEPTED #1 hold 5 of 1 (95/5 v2)
             => ACCEPTED #2 hold 0 of 1 (95/5 v2)
             amend 7 p1 4
-            => REJECTED INVALID_COMBINATION
+            => REDUCED #2 USER_REQUEST by 1 leaves 4 release 0 (-)
+            => REDUCED #1 USER_REQUEST by 1 leaves 4 release 1 (96/4 v3)
             move 7 p1 13
             => REJECTED INVALID_COMBINATION
             replace 7 p1 p2 LIMIT 4@13
             => REJECTED INVALID_COMBINATION
             cancel-list 7 #1
-            => CANCELED #1 USER_REQUEST leaves 5 release 5 (100/0 v3)
-            => CANCELED #2 ORDER_LIST leaves 5 release 0 (-)
+            => CANCELED #1 USER_REQUEST leaves 4 release 4 (100/0 v4)
+            => CANCELED #2 ORDER_LIST leaves 4 release 0 (-)
             cancel-list 7 #1
             => DUPLICATE #1 CANCELED cum 0 for 0
             cancel-list 7 l1
             => REJECTED UNKNOWN_ORDER
             place 7 x SELL LIMIT 1@20
-            => ACCEPTED #3 hold 1 of 1 (99/1 v4)
+            => ACCEPTED #3 hold 1 of 1 (99/1 v5)
             oco 7 l2 SELL 5 p2 LIMIT_MAKER @12 s2 STOP_LOSS stop:8
             => LIST #4 OCO l2
-            => ACCEPTED #4 hold 5 of 1 (94/6 v5)
-            => ACCEPTED #5 hold 0 of 1 (94/6 v5)
+            => ACCEPTED #4 hold 5 of 1 (94/6 v6)
+            => ACCEPTED #5 hold 0 of 1 (94/6 v6)
             place 7 y SELL LIMIT 1@20
-            => ACCEPTED #6 hold 1 of 1 (93/7 v6)
+            => ACCEPTED #6 hold 1 of 1 (93/7 v7)
             mass-cancel 7 * *
-            => CANCELED #3 MASS_CANCEL leaves 1 release 1 (94/6 v7)
-            => CANCELED #4 MASS_CANCEL leaves 5 release 5 (99/1 v8)
+            => CANCELED #3 MASS_CANCEL leaves 1 release 1 (94/6 v8)
+            => CANCELED #4 MASS_CANCEL leaves 5 release 5 (99/1 v9)
             => CANCELED #5 ORDER_LIST leaves 5 release 0 (-)
-            => CANCELED #6 MASS_CANCEL leaves 1 release 1 (100/0 v9)
+            => CANCELED #6 MASS_CANCEL leaves 1 release 1 (100/0 v10)
             => AFFECTED 4
             # The buyer meets itself. Its resting order ends, and so does the stop.
             oco 7 l3 SELL 5 p3 LIMIT_MAKER @12 s3 STOP_LOSS stop:8
             => LIST #7 OCO l3
-            => ACCEPTED #7 hold 5 of 1 (95/5 v10)
-            => ACCEPTED #8 hold 0 of 1 (95/5 v10)
+            => ACCEPTED #7 hold 5 of 1 (95/5 v11)
+            => ACCEPTED #8 hold 0 of 1 (95/5 v11)
             place 7 b1 BUY LIMIT/GTC/DECREMENT 2@12
             => ACCEPTED #9 hold 24 of 2 (976/24 v2)
-            => REDUCED #7 SELF_TRADE by 2 leaves 3 release 2 (97/3 v11)
+            => PREVENTED #9 with #7 takes 2,2
+            => REDUCED #7 SELF_TRADE by 2 leaves 3 release 2 (97/3 v12)
             => EXPIRED #8 ORDER_LIST leaves 5 release 0 (-)
             => EXPIRED #9 SELF_TRADE leaves 2 release 24 (1000/0 v3)
             status 1 DELISTED
             => STATUS_CHANGED 1 TRADING to DELISTED
-            => CANCELED #7 INSTRUMENT_STATUS leaves 3 release 3 (100/0 v12)
+            => CANCELED #7 INSTRUMENT_STATUS leaves 3 release 3 (100/0 v13)
             => AFFECTED 1
             """);
     }

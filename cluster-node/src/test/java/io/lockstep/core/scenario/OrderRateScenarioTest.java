@@ -150,4 +150,50 @@ class OrderRateScenarioTest
         order.clientOrderId.set(clientOrderId);
         return order;
     }
+
+    @Test
+    void shouldTakeOnlyTheFirstFillOfAnOrderOffTheCount()
+    {
+        Scenario.simple().run(Scenario.FUNDS).run("""
+            order-rates 7 1 0
+            => ORDER_RATES 7 1 in 10 s, 0 a day
+            place 8 s SELL LIMIT 1@5
+            => ACCEPTED #1 hold 1 of 1 (99/1 v2)
+            place 7 a BUY LIMIT 3@5
+            => ACCEPTED #2 hold 15 of 2 (985/15 v2)
+            => TRADE 1 #2 buys 1@5 of #1 fees 0,0 refund 0 leaves 2,0 \
+            buyer (985/10 v3)(101/0 v2) seller (99/0 v3)(1005/0 v2) revenue (-)(-)
+            place 7 b BUY LIMIT 1@4
+            => ACCEPTED #3 hold 4 of 2 (981/14 v4)
+            place 8 t SELL LIMIT 2@5
+            => ACCEPTED #4 hold 2 of 1 (97/2 v4)
+            => TRADE 2 #2 buys 2@5 of #4 fees 0,0 refund 0 leaves 0,0 \
+            buyer (981/4 v5)(103/0 v3) seller (97/0 v5)(1015/0 v3) revenue (-)(-)
+            place 7 c BUY LIMIT 1@4
+            => REJECTED TOO_MANY_ORDERS_IN_10_SECONDS
+            place 8 u SELL LIMIT 1@4
+            => ACCEPTED #5 hold 1 of 1 (96/1 v6)
+            => TRADE 3 #3 buys 1@4 of #5 fees 0,0 refund 0 leaves 0,0 \
+            buyer (981/0 v6)(104/0 v4) seller (96/0 v7)(1019/0 v4) revenue (-)(-)
+            place 7 c BUY LIMIT 1@4
+            => ACCEPTED #6 hold 4 of 2 (977/4 v7)
+            """);
+    }
+
+    @Test
+    void shouldCountFilledOrdersAtLevel5()
+    {
+        Scenario.atLevel(5).run(Scenario.FUNDS).run("""
+            order-rates 7 1 0
+            => ORDER_RATES 7 1 in 10 s, 0 a day
+            place 8 s SELL LIMIT 1@5
+            => ACCEPTED #1 hold 1 of 1 (99/1 v2)
+            place 7 a BUY LIMIT 3@5
+            => ACCEPTED #2 hold 15 of 2 (985/15 v2)
+            => TRADE 1 #2 buys 1@5 of #1 fees 0,0 refund 0 leaves 2,0 \
+            buyer (985/10 v3)(101/0 v2) seller (99/0 v3)(1005/0 v2) revenue (-)(-)
+            place 7 b BUY LIMIT 1@4
+            => REJECTED TOO_MANY_ORDERS_IN_10_SECONDS
+            """);
+    }
 }

@@ -307,8 +307,6 @@ class RejectScenarioTest
             => REJECTED INSTRUMENT_NOT_TRADING
             status 1 TRADING
             => STATUS_CHANGED 1 HALT to TRADING
-            amend 7 waits 0
-            => REJECTED INVALID_COMBINATION
             amend 7 live 0
             => REJECTED INVALID_QUANTITY
             amend 7 live 25

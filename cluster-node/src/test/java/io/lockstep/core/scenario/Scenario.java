@@ -23,8 +23,12 @@ import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
@@ -107,8 +111,19 @@ public final class Scenario
      */
     public static Scenario of(final InstrumentDefinition definition)
     {
+        return of(definition, FeatureLevel.LATEST);
+    }
+
+    /** As {@link #simple()}, with the rules of an earlier feature level. */
+    static Scenario atLevel(final int featureLevel)
+    {
+        return of(instrument(0, 0, 0), featureLevel);
+    }
+
+    private static Scenario of(final InstrumentDefinition definition, final int featureLevel)
+    {
         final Scenario scenario = new Scenario();
-        scenario.machine.genesis(77, FeatureLevel.LATEST);
+        scenario.machine.genesis(77, featureLevel);
         scenario.machine.createAsset(new Asset(1, 0, Code16.of("BASE")));
         scenario.machine.createAsset(new Asset(2, 0, Code16.of("QUOTE")));
         assertEquals(RejectCode.NONE, scenario.machine.createInstrument(definition).code());
@@ -326,7 +341,7 @@ public final class Scenario
 
     private CommandOutcome dispatch(final String[] allWords, final List<String> lines)
     {
-        final String[] words = takeAge(takeIdRule(allWords));
+        final String[] words = takeAge(takeIdRule(takeCancelId(allWords)));
         switch (words[0])
         {
             case "deposit":
@@ -357,10 +372,8 @@ public final class Scenario
                     Integer.parseInt(words[1]), "-".equals(words[3]) ? 0 : Integer.parseInt(words[3]),
                     Integer.parseInt(words[4]), Integer.parseInt(words[5]));
 
-            case "order-rates":
-                return machine.setOrderRates(
-                    "*".equals(words[1]) ? NULL_VALUE : Long.parseLong(words[1]), Integer.parseInt(words[2]),
-                    Integer.parseInt(words[3]));
+            case "order-rates", "order-limits":
+                return setLimits(words);
 
             case "place":
             case "place-again":
@@ -374,9 +387,7 @@ public final class Scenario
             case "query":
                 return machine.queryOrder(order(words));
 
-            case "oco":
-            case "oto":
-            case "otoco":
+            case "oco", "oto", "otoco", "opo", "opoco":
                 return machine.placeOrderList("oco".equals(words[0]) ? oco(words) : withWorkingOrder(words));
 
             case "cancel-list":
@@ -420,6 +431,28 @@ public final class Scenario
         }
     }
 
+    /** order-rates (ACCOUNT | *) TEN-SECONDS DAY, or order-limits (INSTRUMENT | *) and the five limits. */
+    private CommandOutcome setLimits(final String[] words)
+    {
+        final boolean isOfAll = "*".equals(words[1]);
+        final int[] limits = Arrays.stream(words).skip(2).mapToInt(Integer::parseInt).toArray();
+        return "order-rates".equals(words[0]) ?
+            machine.setOrderRates(isOfAll ? NULL_VALUE : Long.parseLong(words[1]), limits[0], limits[1]) :
+            machine.setOrderLimits(
+                isOfAll ? 0 : Integer.parseInt(words[1]),
+                new OrderLimits(limits[0], limits[1], limits[2], limits[3], limits[4]));
+    }
+
+    /** A cancel or a replacement may end in {@code id:ID}, the id of the cancel itself. */
+    private String[] takeCancelId(final String[] words)
+    {
+        final String last = words[words.length - 1];
+        cancel.cancelId = last.startsWith("id:") ? new RequestId().set(last.substring(3)) : null;
+        cancelList.cancelId = cancel.cancelId;
+        replace.target.cancelId = cancel.cancelId;
+        return null == cancel.cancelId ? words : Arrays.copyOf(words, words.length - 1);
+    }
+
     /** balance ACCOUNT asset ID. */
     private String balance(final String[] words)
     {
@@ -456,7 +489,7 @@ public final class Scenario
         return placeList;
     }
 
-    /** (oto | otoco) ACCOUNT LIST-ID, then each order as after place, with "then" and "or" between them. */
+    /** (oto | otoco | opo | opoco) ACCOUNT LIST-ID, then the orders as after place, joined by "then" and "or". */
     private PlaceOrderList withWorkingOrder(final String[] words)
     {
         placeList.accountId = Long.parseLong(words[1]);
@@ -642,6 +675,7 @@ public final class Scenario
         place.stopPrice = NULL_VALUE;
         place.displayQuantity = NULL_VALUE;
         place.expireTimeNs = NULL_VALUE;
+        place.options = null;
         final int quoteAt = words[5].indexOf("quote:");
         if (quoteAt >= 0)
         {
@@ -650,7 +684,7 @@ public final class Scenario
         if (quoteAt != 0)
         {
             final String[] sizes = words[5].split("/")[0].split("@");
-            place.quantity = Long.parseLong(sizes[0]);
+            place.quantity = "all".equals(sizes[0]) ? NULL_VALUE : Long.parseLong(sizes[0]);
             place.price = sizes.length > 1 ? Long.parseLong(sizes[1]) : NULL_VALUE;
         }
         for (int i = 6; i < words.length; i++)
@@ -676,9 +710,23 @@ public final class Scenario
                     break;
 
                 default:
-                    throw new IllegalArgumentException("unknown option: " + words[i]);
+                    option(place, option[0], value);
+                    break;
             }
         }
         return place;
+    }
+
+    /** strategy:ID, primary-peg:OFFSET or market-peg:OFFSET. */
+    private static void option(final PlaceOrder place, final String name, final long value)
+    {
+        place.options = null == place.options ? new OrderOptions() : place.options;
+        if ("strategy".equals(name))
+        {
+            place.options.strategyId = value;
+            return;
+        }
+        place.options.pegPriceType = PegPriceType.valueOf(name.toUpperCase().replace('-', '_'));
+        place.options.pegOffset = (int)value;
     }
 }

@@ -23,6 +23,7 @@ class SelfTradeScenarioTest
         Scenario.simple().run(OWN_OFFER_AHEAD_OF_ANOTHERS).run("""
             place 7 b1 BUY LIMIT 3@5
             => ACCEPTED #3 hold 15 of 2 (985/15 v2)
+            => PREVENTED #3 with #1 takes 3,-
             => EXPIRED #3 SELF_TRADE leaves 3 release 15 (1000/0 v3)
             """);
     }
@@ -33,6 +34,7 @@ class SelfTradeScenarioTest
         Scenario.simple().run(OWN_OFFER_AHEAD_OF_ANOTHERS).run("""
             place 7 b1 BUY LIMIT/GTC/EXPIRE_MAKER 3@5
             => ACCEPTED #3 hold 15 of 2 (985/15 v2)
+            => PREVENTED #3 with #1 takes -,2
             => EXPIRED #1 SELF_TRADE leaves 2 release 2 (100/0 v3)
             => TRADE 1 #3 buys 2@5 of #2 fees 0,0 refund 0 leaves 1,0 buyer (985/5 v3)(102/0 v4) seller (98/0 v3)(10/0 v1) revenue (-)(-)
             """);
@@ -44,6 +46,7 @@ class SelfTradeScenarioTest
         Scenario.simple().run(OWN_OFFER_AHEAD_OF_ANOTHERS).run("""
             place 7 b1 BUY LIMIT/GTC/EXPIRE_BOTH 3@5
             => ACCEPTED #3 hold 15 of 2 (985/15 v2)
+            => PREVENTED #3 with #1 takes 3,2
             => EXPIRED #1 SELF_TRADE leaves 2 release 2 (100/0 v3)
             => EXPIRED #3 SELF_TRADE leaves 3 release 15 (1000/0 v3)
             """);
@@ -71,6 +74,7 @@ class SelfTradeScenarioTest
             => EXPIRED #4 FOK_NOT_FILLABLE leaves 1 release 5 (1000/0 v5)
             place 7 b3 BUY LIMIT/FOK/EXPIRE_MAKER 2@5
             => ACCEPTED #5 hold 10 of 2 (990/10 v6)
+            => PREVENTED #5 with #1 takes -,2
             => EXPIRED #1 SELF_TRADE leaves 2 release 2 (100/0 v3)
             => TRADE 1 #5 buys 2@5 of #2 fees 0,0 refund 0 leaves 0,0 buyer (990/0 v7)(102/0 v4) seller (98/0 v3)(10/0 v1) revenue (-)(-)
             """);
@@ -84,6 +88,7 @@ class SelfTradeScenarioTest
             => REJECTED NO_LIQUIDITY
             place 7 b2 BUY MARKET/IOC/EXPIRE_MAKER 3
             => ACCEPTED #3 hold 10 of 2 (990/10 v2)
+            => PREVENTED #3 with #1 takes -,2
             => EXPIRED #1 SELF_TRADE leaves 2 release 2 (100/0 v3)
             => TRADE 1 #3 buys 2@5 of #2 fees 0,0 refund 0 leaves 1,0 buyer (990/0 v3)(102/0 v4) seller (98/0 v3)(10/0 v1) revenue (-)(-)
             => EXPIRED #3 NO_LIQUIDITY leaves 1 release 0 (-)

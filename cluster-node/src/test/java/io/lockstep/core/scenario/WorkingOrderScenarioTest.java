@@ -95,17 +95,17 @@ class WorkingOrderScenarioTest
             => ACCEPTED #1 hold 50 of 2 (950/50 v2)
             => PENDING #2
             amend 7 w 4
-            => REJECTED INVALID_COMBINATION
+            => REDUCED #1 USER_REQUEST by 1 leaves 4 release 10 (960/40 v3)
             move 7 p 13
             => REJECTED INVALID_COMBINATION
             cancel 7 p
             => CANCELED #2 USER_REQUEST leaves 5 release 0 (-)
-            => CANCELED #1 ORDER_LIST leaves 5 release 50 (1000/0 v3)
+            => CANCELED #1 ORDER_LIST leaves 4 release 40 (1000/0 v4)
             oto 7 l w2 BUY LIMIT/IOC 5@10 then p2 SELL LIMIT 5@12
             => LIST #3 OTO l
-            => ACCEPTED #3 hold 50 of 2 (950/50 v4)
+            => ACCEPTED #3 hold 50 of 2 (950/50 v5)
             => PENDING #4
-            => EXPIRED #3 IOC_REMAINDER leaves 5 release 50 (1000/0 v5)
+            => EXPIRED #3 IOC_REMAINDER leaves 5 release 50 (1000/0 v6)
             => EXPIRED #4 ORDER_LIST leaves 5 release 0 (-)
             """);
     }

@@ -81,14 +81,15 @@ final class Mutants
         add("auction without an anchor takes the highest price", "Auction.java",
             "NULL_VALUE == anchorTicks ? fromTicks", "NULL_VALUE == anchorTicks ? toTicks");
         add("auction ignores the surplus", "Auction.java", "leftLots < surplusLots ||", "");
-        add("stop of an inactive account trades", "MatchingEngine.java",
+        add("stop of an inactive account trades", "StopTrigger.java",
             "!order.owner().isActive()", "io.lockstep.core.types.AccountStatus.SUSPENDED == order.owner().status()");
     }
 
     private static void orders()
     {
         add("hold not released on ioc", "MatchingEngine.java",
-            "if (releasedAmount > 0)", "if (releasedAmount > 0 && CloseReason.IOC_REMAINDER != reason)");
+            "release(order, releasedAmount);\n        order.heldAmount(0);",
+            "release(order, CloseReason.IOC_REMAINDER == reason ? 0 : releasedAmount);\n order.heldAmount(0);");
         add("priority lost on amend", "MatchingEngine.java",
             ".reduce(order, lots, releasedAmount);",
             ".reduce(order, lots, releasedAmount);\n        takeOut(order);\n        rest(order);");
@@ -132,6 +133,9 @@ final class Mutants
         add("pending pair holds twice", "PendingOrderActivator.java", "OrderListHandler.shareHold(drafts, count);", "");
         add("pending order without money is placed", "OrderRules.java",
             "ubs.available(draft.payHandle) < draft.holdAmount", "ubs.available(draft.payHandle) < 0");
+        add("opo sells the fee too", "ContingencyHandler.java",
+            "trade.baseAmount - trade.buyerFee", "trade.baseAmount");
+        add("sweep passes a stop", "MatchingEngine.java", "stops.queueReached(instrument);", "");
         add("list exceeds the order rates", "OrderListHandler.java",
             "state.featureLevel >= COUNTS_ALL_ORDERS ? count : 1", "Math.min(count, 1)");
     }
@@ -155,7 +159,7 @@ final class Mutants
             "Quantities.shareRoundedUp(bestTicks, ppm)", "Quantities.shareRoundedDown(bestTicks, ppm)");
         add("trailing stop takes the best price before it", "book/TrailingStops.java",
             "if (0 == bests.size() || bests.key(bests.size() - 1) < lastNumber)", "if (0 == bests.size())");
-        add("trailing stop triggers at its stop price", "MatchingEngine.java",
+        add("trailing stop triggers at its stop price", "StopTrigger.java",
             "if (0 == order.trailingBps() || waiting.isFollowing(order))", "if (order.trailingBps() >= 0)");
         add("gtd expires one nanosecond late", "book/ExpiryQueue.java",
             "order.at(heap.get(0)).expireTimeNs() <= nowNs", "order.at(heap.get(0)).expireTimeNs() < nowNs");

@@ -3,6 +3,7 @@ package io.lockstep.settlement.cql;
 import io.lockstep.client.OrderTypes;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
@@ -10,6 +11,8 @@ import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
@@ -106,6 +109,22 @@ final class OrderRowBuilder
             .set("created_at", batch.time());
     }
 
+    /** The order's first event follows in the same command, and writes the rest of the row. */
+    void options(final OrderOptionsSetDecoder order)
+    {
+        final boolean isPegged = PegPriceType.NONE != order.pegPriceType();
+        order(order.orderId())
+            .set("strategy_id", RowBatch.optional(order.strategyId(), OrderOptionsSetDecoder.strategyIdNullValue()))
+            .set("strategy_type", 0 == order.strategyType() ? null : order.strategyType())
+            .set("peg_price_type", isPegged ? batch.word(order.pegPriceType()) : null)
+            .set("peg_offset", isPegged ? Integer.valueOf(order.pegOffset()) : null);
+    }
+
+    void pegged(final OrderPeggedDecoder order)
+    {
+        order(order.orderId()).set("price", order.price());
+    }
+
     /** Records a trailing stop. A second event overwrites the row when trailing starts. */
     void following(final OrderFollowingDecoder order)
     {
@@ -146,7 +165,7 @@ final class OrderRowBuilder
             .set("reduced_quantity", order.reducedQuantity());
         for (final Row row : List.of(history, order(order.orderId())))
         {
-            row.set("status", (0 == cumQuantity ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED).name())
+            row.set("status", batch.word(OrderTypes.reducedStatus(order)))
                 .set("quantity", order.quantity())
                 .set("cum_quantity", cumQuantity)
                 .set("leaves_quantity", order.leavesQuantity());

@@ -11,6 +11,7 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
@@ -21,14 +22,18 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.settlement.sink.SinkPosition;
@@ -325,6 +330,18 @@ public final class RowMapper
         }
 
         @Override
+        public void onOrderOptionsSet(final OrderOptionsSetDecoder decoder)
+        {
+            orders.options(decoder);
+        }
+
+        @Override
+        public void onOrderPegged(final OrderPeggedDecoder decoder)
+        {
+            orders.pegged(decoder);
+        }
+
+        @Override
         public void onOrderListCreated(final OrderListCreatedDecoder decoder)
         {
             orders.listed(decoder);
@@ -396,6 +413,21 @@ public final class RowMapper
 
         @Override
         public void onOrderRatesChanged(final OrderRatesChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onSelfTradePrevented(final SelfTradePreventedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onCancelRequested(final CancelRequestedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onOrderLimitsChanged(final OrderLimitsChangedDecoder decoder)
         {
         }
 

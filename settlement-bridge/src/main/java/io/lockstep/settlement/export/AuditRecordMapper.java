@@ -13,6 +13,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 
@@ -77,6 +78,8 @@ final class AuditRecordMapper implements RecordMapper
             case FeesChangedDecoder.TEMPLATE_ID -> change(view, "FeesChanged", fees(view.fees()));
             case OrderRatesChangedDecoder.TEMPLATE_ID ->
                 change(view, "OrderRatesChanged", rates(view.orderRates()));
+            case OrderLimitsChangedDecoder.TEMPLATE_ID ->
+                change(view, "OrderLimitsChanged", limits(view.orderLimits()));
             case BalanceChangedDecoder.TEMPLATE_ID -> change(view, "BalanceChanged", balance(view.balance()));
             case CommandRejectedDecoder.TEMPLATE_ID -> rejected(view.rejected());
             case GenesisRecordedDecoder.TEMPLATE_ID, StateHashTakenDecoder.TEMPLATE_ID ->
@@ -197,6 +200,20 @@ final class AuditRecordMapper implements RecordMapper
             }
             json.writeNumberField("ordersPer10Seconds", event.ordersPer10Seconds());
             json.writeNumberField("ordersPerDay", event.ordersPerDay());
+        };
+    }
+
+    private Fields limits(final OrderLimitsChangedDecoder event)
+    {
+        final boolean isEverywhere = OrderLimitsChangedDecoder.instrumentIdNullValue() == event.instrumentId();
+        return (json) ->
+        {
+            json.writeStringField("symbol", isEverywhere ? null : markets.instrument(event.instrumentId()).symbol());
+            json.writeNumberField("maxOrders", event.maxOrders());
+            json.writeNumberField("maxAlgoOrders", event.maxAlgoOrders());
+            json.writeNumberField("maxIcebergOrders", event.maxIcebergOrders());
+            json.writeNumberField("maxOrderLists", event.maxOrderLists());
+            json.writeNumberField("maxAmendments", event.maxAmendments());
         };
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
@@ -14,11 +15,14 @@ import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.settlement.cql.Table;
 import org.agrona.DirectBuffer;
@@ -72,6 +76,7 @@ public final class EventModel
         if (isLastOfCommand)
         {
             tradeChecks.endCommand(eventSeq);
+            orders.endCommand();
         }
     }
 
@@ -96,6 +101,10 @@ public final class EventModel
             case OrderFollowingDecoder.TEMPLATE_ID -> orders.following(view.following());
             case OrderListCreatedDecoder.TEMPLATE_ID -> orders.listed(view.orderList());
             case OrderHoldRaisedDecoder.TEMPLATE_ID -> orders.raised(view.holdRaised());
+            case OrderOptionsSetDecoder.TEMPLATE_ID -> orders.options(view.options());
+            case OrderPeggedDecoder.TEMPLATE_ID -> orders.pegged(view.pegged());
+            case SelfTradePreventedDecoder.TEMPLATE_ID -> orders.prevented(view.prevented());
+            case CancelRequestedDecoder.TEMPLATE_ID -> orders.cancelRequested(view.cancelRequested());
             case OrderMovedDecoder.TEMPLATE_ID -> orders.moved(view, view.moved());
             case OrderReducedDecoder.TEMPLATE_ID -> orders.reduced(view, view.reduced());
             case OrderRenamedDecoder.TEMPLATE_ID -> orders.renamed(view.renamed());
@@ -124,6 +133,8 @@ public final class EventModel
             case OrderPendingDecoder.TEMPLATE_ID -> orderRows.pending(view.pending());
             case OrderFollowingDecoder.TEMPLATE_ID -> orderRows.following(view.following());
             case OrderListCreatedDecoder.TEMPLATE_ID -> orderRows.listed(view.orderList());
+            case OrderOptionsSetDecoder.TEMPLATE_ID -> orderRows.options(view.options());
+            case OrderPeggedDecoder.TEMPLATE_ID -> orderRows.pegged(view.pegged());
             case OrderMovedDecoder.TEMPLATE_ID -> orderRows.moved(view.moved());
             case OrderReducedDecoder.TEMPLATE_ID -> orderRows.reduced(view.reduced());
             case OrderRenamedDecoder.TEMPLATE_ID -> orderRows.renamed(view.renamed());

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
@@ -7,6 +8,8 @@ import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
@@ -32,6 +35,9 @@ final class ExpectedOrders
     private final ExpectedTables tables;
     private final Long2ObjectHashMap<OrderState> books;
 
+    /** The order whose row has begun with its options, one event before the order itself; or 0. */
+    private long announcedOrderId;
+
     ExpectedOrders(final ExpectedTables tables, final Long2ObjectHashMap<OrderState> books)
     {
         this.tables = tables;
@@ -44,7 +50,7 @@ final class ExpectedOrders
      */
     boolean isOpen(final ExpectedRow order)
     {
-        return books.containsKey(order.number("order_id"));
+        return books.containsKey(order.number("order_id")) || announcedOrderId == order.number("order_id");
     }
 
     /** An order that the model does not know has already failed a check in {@link OrderModel}. */
@@ -84,6 +90,7 @@ final class ExpectedOrders
     private ExpectedRow created(
         final long orderId, final String clientOrderId, final TimeInForce timeInForce, final SelfTradePrevention mode)
     {
+        announcedOrderId = 0;
         return named(orderId, clientOrderId).set("time_in_force", timeInForce).set("self_trade_prevention", mode)
             .set("created_at", tables.timeMs()).set("created_at_ns", tables.timeNs());
     }
@@ -103,6 +110,21 @@ final class ExpectedOrders
         report(created(event.orderId(), event.clientOrderId(), event.timeInForce(), event.selfTradePrevention())
             .set("pending_trailing_delta", 0 == event.trailingDelta() ? null : event.trailingDelta())
             .set("display_quantity", event.displayQuantity()), event.accountSeq(), "PENDING", TERMS);
+    }
+
+    void options(final OrderOptionsSetDecoder event)
+    {
+        final boolean isPegged = PegPriceType.NONE != event.pegPriceType();
+        announcedOrderId = event.orderId();
+        order(event.orderId()).set("strategy_id", event.strategyId())
+            .set("strategy_type", 0 == event.strategyType() ? null : event.strategyType())
+            .set("peg_price_type", isPegged ? event.pegPriceType() : null)
+            .set("peg_offset", isPegged ? Integer.valueOf(event.pegOffset()) : null);
+    }
+
+    void pegged(final OrderPeggedDecoder event)
+    {
+        order(event.orderId());
     }
 
     void replaced(final OrderReplacedDecoder event)

@@ -4,23 +4,30 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * The verifier's independent model of orders. Checks each order's hold, fills, leaves quantity and close against the
@@ -29,6 +36,7 @@ import java.math.BigInteger;
 final class OrderModel
 {
     private static final BigInteger MARGIN_DIVISOR = BigInteger.valueOf(20);
+    private static final BigInteger BPS = BigInteger.valueOf(10_000);
 
     private final Ledger ledger;
     private final ReferenceDataModel reference;
@@ -41,6 +49,13 @@ final class OrderModel
     private long listId;
     private int listOrderCount;
     private ContingencyType listType;
+    private long peggedOrderId;
+
+    /** The prices of the current command's trades. Each of them may trigger a stop. */
+    private Set<Long> tradePrices = new HashSet<>();
+
+    /** A stop market buy whose hold is right only if the next event shows it to be a trailing stop; or 0. */
+    private long unexplainedOrderId;
 
     OrderModel(final Ledger ledger, final ReferenceDataModel reference)
     {
@@ -51,7 +66,7 @@ final class OrderModel
     /** Evicts closed orders. */
     void beginRange()
     {
-        orders.values().removeIf((order) -> !order.isWorking() && !order.isWaiting());
+        orders.values().removeIf((order) -> !order.isOpen());
     }
 
     /** Starts an order list. Its orders have consecutive ids from the list's id. */
@@ -67,7 +82,7 @@ final class OrderModel
     {
         final long number = orderId - listId;
         final boolean isSecondOfPair = (1 == number && ContingencyType.OCO == listType) ||
-            (2 == number && ContingencyType.OTOCO == listType);
+            (2 == number && (ContingencyType.OTOCO == listType || ContingencyType.OPOCO == listType));
         return isSecondOfPair && number < listOrderCount ? orderId - 1 : 0;
     }
 
@@ -79,6 +94,13 @@ final class OrderModel
         final OrderState state = new OrderState(order, null == instrument ? 0 :
             Side.BUY == order.side() ? instrument.quoteAssetId : instrument.baseAssetId);
         state.workingOrderId = listId;
+        state.isPegged = orderId == peggedOrderId;
+        final OrderState working = orders.get(listId);
+        if (null != working && (ContingencyType.OPO == listType || ContingencyType.OPOCO == listType))
+        {
+            state.proceeds = 0;
+            working.paidOrderCount++;
+        }
         state.sharesWith = sharesWith(orderId);
         fills.require(ContingencyType.OCO != listType && null == orders.put(orderId, state),
             () -> "order " + orderId + " is pending without a working order, or was accepted before");
@@ -91,10 +113,76 @@ final class OrderModel
         final OrderState working = orders.get(pending.workingOrderId);
         fills.require(
             (null == working || OrderStatus.FILLED == working.status) && pending.accountId == state.accountId &&
-            pending.price == state.price && pending.quantity == state.quantity,
+            (pending.price == state.price || pending.isPegged) && 0 == pending.reserved &&
+            (Fields.MISSING == pending.proceeds ? pending.quantity == state.quantity : isPaid(state, pending.proceeds)),
             () -> "order " + orderId + " was placed before its working order was filled, or with other terms");
         state.sharesWith = pending.sharesWith;
+        state.isPegged = pending.isPegged;
         orders.remove(orderId);
+    }
+
+    private boolean isPaid(final OrderState state, final long proceeds)
+    {
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
+        return null != instrument &&
+            reference.baseAmount(instrument, state.quantity).compareTo(BigInteger.valueOf(proceeds)) <= 0;
+    }
+
+    void options(final OrderOptionsSetDecoder order)
+    {
+        fills.require(!orders.containsKey(order.orderId()),
+            () -> "order " + order.orderId() + " got options after it was accepted");
+        peggedOrderId = PegPriceType.NONE == order.pegPriceType() ? 0 : order.orderId();
+    }
+
+    void pegged(final OrderPeggedDecoder order)
+    {
+        final OrderState state = orders.get(order.orderId());
+        triggers.require(
+            null != state && state.isPegged && !state.hasPrice() && OrderStatus.PENDING_TRIGGER == state.status,
+            () -> "order " + order.orderId() + " got a pegged price, but is not a pegged stop without one");
+        if (null != state)
+        {
+            state.price = order.price();
+        }
+    }
+
+    void prevented(final SelfTradePreventedDecoder match)
+    {
+        final OrderState taker = orders.get(match.takerOrderId());
+        final OrderState maker = orders.get(match.makerOrderId());
+        fills.require(
+            null != taker && null != maker && taker.isWorking() && maker.isWorking() && taker.side != maker.side &&
+            taker.accountId == match.accountId() && maker.accountId == match.accountId() &&
+            maker.price == match.price() && match.makerPreventedQuantity() <= maker.leavesQuantity &&
+            match.takerPreventedQuantity() <= taker.leavesQuantity,
+            () -> "orders " + match.takerOrderId() + " and " + match.makerOrderId() + " had no match to prevent");
+    }
+
+    void cancelRequested(final CancelRequestedDecoder order)
+    {
+        final OrderState state = orders.get(order.orderId());
+        fills.require(null != state && state.isOpen() && state.accountId == order.accountId(),
+            () -> "order " + order.orderId() + " is to be cancelled, but is not an open order of account " +
+            order.accountId());
+    }
+
+    void endCommand()
+    {
+        requireHoldExplained();
+        if (!tradePrices.isEmpty())
+        {
+            tradePrices = new HashSet<>();
+        }
+    }
+
+    private void requireHoldExplained()
+    {
+        if (0 != unexplainedOrderId)
+        {
+            holds.fail("order " + unexplainedOrderId + " holds more than its stop price needs");
+            unexplainedOrderId = 0;
+        }
     }
 
     /** A trailing stop triggers on a retracement of the price, not at its stop price. */
@@ -108,6 +196,17 @@ final class OrderModel
         if (null != state)
         {
             state.trailingDelta = order.trailingDelta();
+        }
+        if (null != state && order.orderId() == unexplainedOrderId)
+        {
+            // From feature level 6 on, the hold covers the trailing distance.
+            final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
+            final BigInteger tick = BigInteger.valueOf(instrument.tickSize);
+            final BigInteger distance = BigInteger.valueOf(state.stopPrice / instrument.tickSize)
+                .multiply(BigInteger.valueOf(state.trailingDelta)).add(BPS).subtract(BigInteger.ONE).divide(BPS);
+            final BigInteger cost = reference.quoteAmount(instrument, state.stopPrice, state.quantity)
+                .add(reference.quoteAmount(instrument, distance.multiply(tick).longValue(), state.quantity));
+            unexplainedOrderId = isEqual(lessShared(withMargin(cost), state), state.reserved) ? 0 : order.orderId();
         }
     }
 
@@ -124,10 +223,12 @@ final class OrderModel
         final long added = order.addedAmount();
         state.reserved += added;
         ledger.reserve(state.accountId, state.holdAssetId, added);
-        final BigInteger expected = expectedHold(instrument, state);
+        final boolean isPending = OrderStatus.PENDING_NEW == state.status;
+        final BigInteger expected =
+            isPending ? BigInteger.valueOf(added > 0 ? state.proceeds : 0) : expectedHold(instrument, state);
         // A trailing stop without a limit price takes over its list's whole hold.
-        final boolean takesAll = 0 != state.trailingDelta && !state.hasPrice();
-        holds.require(OrderStatus.PENDING_TRIGGER == state.status && added > 0 &&
+        final boolean takesAll = !isPending && 0 != state.trailingDelta && !state.hasPrice();
+        holds.require(state.isWaiting() && (added > 0 || isPending || (state.isPegged && state.hasPrice())) &&
             (takesAll || (null != expected && isEqual(expected, state.reserved))),
             () -> "order " + orderId + ", " + state.status + ", holds " + state.reserved + " instead of " + expected);
         ledger.leg(0, state.accountId, state.holdAssetId, -added, added, order.balance(), "relock",
@@ -147,6 +248,7 @@ final class OrderModel
         else
         {
             state.sharesWith = sharesWith(orderId);
+            state.isPegged = orderId == peggedOrderId;
         }
         add(orderId, state);
         ledger.reserve(state.accountId, state.holdAssetId, amount);
@@ -169,13 +271,22 @@ final class OrderModel
         }
         final BigInteger needed = expectedHold(instrument, state);
         final OrderState sharer = orders.get(state.sharesWith);
-        final BigInteger expected = null != needed && null != sharer ?
-            needed.subtract(BigInteger.valueOf(sharer.reserved)).max(BigInteger.ZERO) : needed;
+        final BigInteger expected = null == needed ? null : lessShared(needed, state);
+        final boolean mayTrail = null != expected && Side.BUY == state.side && state.isConditional() &&
+            !state.hasPrice() && BigInteger.valueOf(state.reserved).compareTo(expected) > 0;
+        requireHoldExplained();
+        unexplainedOrderId = mayTrail ? orderId : 0;
         holds.require((Side.BUY == state.side ? instrument.quoteAssetId : instrument.baseAssetId) ==
             state.holdAssetId &&
-            (null == expected ? state.reserved > 0 || null != sharer : isEqual(expected, state.reserved)),
+            (null == expected ? state.reserved > 0 || null != sharer : mayTrail || isEqual(expected, state.reserved)),
             () -> "order " + orderId + " holds " + state.reserved + " of asset " + state.holdAssetId +
             (null == expected ? "" : " instead of " + expected));
+    }
+
+    private BigInteger lessShared(final BigInteger needed, final OrderState state)
+    {
+        final OrderState sharer = orders.get(state.sharesWith);
+        return null == sharer ? needed : needed.subtract(BigInteger.valueOf(sharer.reserved)).max(BigInteger.ZERO);
     }
 
     /** Returns the hold that docs/trading/money.md specifies, or null if it depends on the book. */
@@ -201,7 +312,11 @@ final class OrderModel
         {
             return null;
         }
-        final BigInteger amount = reference.quoteAmount(instrument, order.stopPrice, order.quantity);
+        return withMargin(reference.quoteAmount(instrument, order.stopPrice, order.quantity));
+    }
+
+    private static BigInteger withMargin(final BigInteger amount)
+    {
         return amount.add(amount.add(MARGIN_DIVISOR).subtract(BigInteger.ONE).divide(MARGIN_DIVISOR));
     }
 
@@ -230,7 +345,7 @@ final class OrderModel
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
         final long lastPrice = order.lastPrice();
         triggers.require(OrderStatus.PENDING_TRIGGER == state.status && state.stopPrice == order.stopPrice() &&
-            null != instrument && instrument.lastPrice == lastPrice &&
+            null != instrument && (instrument.lastPrice == lastPrice || tradePrices.contains(lastPrice)) &&
             (0 != state.trailingDelta ||
                 (state.isRising() ? lastPrice >= state.stopPrice : lastPrice <= state.stopPrice)),
             () -> "order " + orderId + ", " + state.status + " for " + state.stopPrice + ", was triggered at " +
@@ -251,11 +366,18 @@ final class OrderModel
         final long quantity = order.reducedQuantity();
         state.quantity -= quantity;
         state.leavesQuantity -= quantity;
-        fills.require(state.isWorking() && quantity > 0 && state.leavesQuantity > 0 &&
+        fills.require(state.isOpen() && quantity > 0 && state.leavesQuantity > 0 &&
             state.quantity == order.quantity() && state.leavesQuantity == order.leavesQuantity(),
             () -> "order " + orderId + " was reduced by " + quantity + " to " + order.leavesQuantity() + " of " +
             order.quantity() + ", computed " + state.leavesQuantity + " of " + state.quantity + ", " + state.status);
-        checkRelease(orderId, state, quantity, order.releasedAmount());
+        if (state.isWaiting())
+        {
+            checkShare(orderId, state, quantity, order.releasedAmount());
+        }
+        else
+        {
+            checkRelease(orderId, state, quantity, order.releasedAmount());
+        }
         release(state, order.releasedAmount());
         if (0 != order.releasedAmount())
         {
@@ -280,10 +402,27 @@ final class OrderModel
         }
     }
 
+    /** Checks that the hold of an amended order outside the book shrinks in proportion, or to what it can spend. */
+    private void checkShare(final long orderId, final OrderState state, final long quantity, final long amount)
+    {
+        final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
+        if (null == instrument || state.leavesQuantity <= 0 || quantity <= 0)
+        {
+            return;
+        }
+
+        final long lotsBefore = Math.max(1, (state.leavesQuantity + quantity) / instrument.lotSize);
+        final BigInteger share = BigInteger.valueOf(state.reserved / lotsBefore * (quantity / instrument.lotSize));
+        final BigInteger expected = !state.hasPrice() ? share :
+            share.max(BigInteger.valueOf(state.reserved).subtract(reserved(instrument, state, state.leavesQuantity)));
+        holds.require(isEqual(expected, amount),
+            () -> "order " + orderId + " releases " + amount + " for " + quantity + " instead of " + expected);
+    }
+
     void renamed(final OrderRenamedDecoder order)
     {
         final OrderState state = orders.get(order.orderId());
-        fills.require(null != state && state.isWorking() && state.accountId == order.accountId() &&
+        fills.require(null != state && state.isOpen() && state.accountId == order.accountId() &&
             state.instrumentId == order.instrumentId(),
             () -> "order " + order.orderId() + " was renamed, but is not an open order of account " +
             order.accountId());
@@ -380,6 +519,17 @@ final class OrderModel
 
     void filled(final EventView event, final TradeDecoder trade, final long paid)
     {
+        tradePrices.add(trade.price());
+        final OrderState buyer = orders.get(trade.buyerOrderId());
+        for (int i = 1; null != buyer && i <= buyer.paidOrderCount; i++)
+        {
+            final OrderState pending = orders.get(trade.buyerOrderId() + i);
+            if (null != pending)
+            {
+                pending.proceeds += trade.baseAmount() - trade.buyerFee();
+            }
+        }
+
         // A self-trade gives one account two reports; apply them in the core's order.
         final boolean sellerFirst = trade.buyerAccountId() == trade.sellerAccountId() &&
             trade.sellerAccountSeq() < trade.buyerAccountSeq();

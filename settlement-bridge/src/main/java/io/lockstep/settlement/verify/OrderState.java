@@ -26,6 +26,15 @@ final class OrderState
     long workingOrderId;
     /** The preceding order of an OCO pair, whose hold covers both; 0 if none. */
     long sharesWith;
+
+    /** For the working order of an OPO list, how many pending orders follow it; otherwise 0. */
+    int paidOrderCount;
+
+    /** For a pending order of an OPO list, what its working order has received so far; otherwise missing. */
+    long proceeds = Fields.MISSING;
+
+    boolean isPegged;
+
     long quantity;
     long reserved;
     long cumQuantity;
@@ -104,6 +113,11 @@ final class OrderState
     boolean isWorking()
     {
         return OrderStatus.NEW == status || OrderStatus.PARTIALLY_FILLED == status;
+    }
+
+    boolean isOpen()
+    {
+        return isWorking() || isWaiting();
     }
 
     boolean hasPrice()

@@ -35,6 +35,8 @@ final class ReferenceDataModel
     {
         final int baseAssetId;
         final int quoteAssetId;
+        final long tickSize;
+        final long lotSize;
         private final int priceScale;
         private final int quantityScale;
         private int makerFeePpm;
@@ -46,6 +48,8 @@ final class ReferenceDataModel
         {
             baseAssetId = created.baseAssetId();
             quoteAssetId = created.quoteAssetId();
+            tickSize = created.tickSize();
+            lotSize = created.lotSize();
             priceScale = created.priceScale();
             quantityScale = created.quantityScale();
             makerFeePpm = created.makerFeePpm();

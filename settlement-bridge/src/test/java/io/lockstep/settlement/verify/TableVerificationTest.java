@@ -42,6 +42,7 @@ class TableVerificationTest
     @BeforeEach
     void fill()
     {
+        WorkingOrders.options(stream, ALICE);
         renamedOrderId = stream.order(ALICE, Side.BUY, 5_000_000, 10);
         WorkingOrders.rename(stream, renamedOrderId, "renamed");
         for (final BalanceReason end : List.of(BalanceReason.WITHDRAWAL_SETTLE, BalanceReason.WITHDRAWAL_RELEASE))

@@ -7,6 +7,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.Account;
@@ -231,6 +232,11 @@ final class FinalStateCollector implements StateVisitor
 
     @Override
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
+    {
+    }
+
+    @Override
+    public void onOrderLimits(final int instrumentId, final OrderLimits limits)
     {
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
@@ -16,14 +17,18 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.DirectBuffer;
@@ -60,6 +65,11 @@ public final class EventView
     private final OrderRatesChangedDecoder orderRates = new OrderRatesChangedDecoder();
     private final CommandAttributedDecoder attribution = new CommandAttributedDecoder();
     private final StateHashTakenDecoder stateHash = new StateHashTakenDecoder();
+    private final OrderOptionsSetDecoder options = new OrderOptionsSetDecoder();
+    private final OrderPeggedDecoder pegged = new OrderPeggedDecoder();
+    private final SelfTradePreventedDecoder prevented = new SelfTradePreventedDecoder();
+    private final CancelRequestedDecoder cancelRequested = new CancelRequestedDecoder();
+    private final OrderLimitsChangedDecoder orderLimits = new OrderLimitsChangedDecoder();
     private DirectBuffer buffer;
     private int offset;
 
@@ -94,7 +104,10 @@ public final class EventView
                 OrderReplacedDecoder.TEMPLATE_ID, OrderMovedDecoder.TEMPLATE_ID, AccountChangedDecoder.TEMPLATE_ID,
                 InstrumentStatusChangedDecoder.TEMPLATE_ID, FeesChangedDecoder.TEMPLATE_ID,
                 OrderRatesChangedDecoder.TEMPLATE_ID, OrderRenamedDecoder.TEMPLATE_ID,
-                CommandAttributedDecoder.TEMPLATE_ID -> true;
+                CommandAttributedDecoder.TEMPLATE_ID,
+                OrderOptionsSetDecoder.TEMPLATE_ID, OrderPeggedDecoder.TEMPLATE_ID,
+                SelfTradePreventedDecoder.TEMPLATE_ID, CancelRequestedDecoder.TEMPLATE_ID,
+                OrderLimitsChangedDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
     }
@@ -239,5 +252,30 @@ public final class EventView
     public StateHashTakenDecoder stateHash()
     {
         return stateHash.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public OrderOptionsSetDecoder options()
+    {
+        return options.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public OrderPeggedDecoder pegged()
+    {
+        return pegged.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public SelfTradePreventedDecoder prevented()
+    {
+        return prevented.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public CancelRequestedDecoder cancelRequested()
+    {
+        return cancelRequested.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public OrderLimitsChangedDecoder orderLimits()
+    {
+        return orderLimits.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 }

@@ -61,6 +61,15 @@ public final class RejectCodeMapper
         row(RejectCode.BELOW_MIN_NOTIONAL, 400, -1013, "Filter failure: NOTIONAL");
         row(RejectCode.ABOVE_MAX_NOTIONAL, 400, -1013, "Filter failure: NOTIONAL");
         row(RejectCode.TOO_MANY_OPEN_ORDERS, 400, -1013, "Filter failure: MAX_NUM_ORDERS");
+        row(RejectCode.TOO_MANY_ALGO_ORDERS, 400, -1013, "Filter failure: MAX_NUM_ALGO_ORDERS");
+        row(RejectCode.TOO_MANY_ICEBERG_ORDERS, 400, -1013, "Filter failure: MAX_NUM_ICEBERG_ORDERS");
+        row(RejectCode.TOO_MANY_ORDER_LISTS, 400, -1013, "Filter failure: MAX_NUM_ORDER_LISTS");
+        row(RejectCode.TOO_MANY_ORDERS_ON_EXCHANGE, 400, -1013, "Filter failure: EXCHANGE_MAX_NUM_ORDERS");
+        row(RejectCode.TOO_MANY_ALGO_ORDERS_ON_EXCHANGE, 400, -1013, "Filter failure: EXCHANGE_MAX_NUM_ALGO_ORDERS");
+        row(RejectCode.TOO_MANY_ICEBERG_ORDERS_ON_EXCHANGE, 400, -1013,
+            "Filter failure: EXCHANGE_MAX_NUM_ICEBERG_ORDERS");
+        row(RejectCode.TOO_MANY_ORDER_LISTS_ON_EXCHANGE, 400, -1013, "Filter failure: EXCHANGE_MAX_NUM_ORDER_LISTS");
+        row(RejectCode.TOO_MANY_AMENDMENTS, 400, -2038, "Filter failure: MAX_NUM_ORDER_AMENDS");
         row(RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS, 429, -1015, "Too many new orders.");
         row(RejectCode.TOO_MANY_ORDERS_IN_A_DAY, 429, -1015, "Too many new orders.");
         row(RejectCode.INVALID_COMBINATION, 400, -1014, "Unsupported order combination.");

@@ -11,6 +11,7 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
@@ -22,14 +23,18 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPeggedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
+import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.StateHashTakenDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.DirectBuffer;
@@ -231,6 +236,43 @@ final class EventApplier implements EventListener
         {
             orders.projection.onOrderFollowing(event);
         }
+    }
+
+    @Override
+    public void onOrderOptionsSet(final OrderOptionsSetDecoder event)
+    {
+        orders.projection.onOrderOptionsSet(event);
+    }
+
+    @Override
+    public void onOrderPegged(final OrderPeggedDecoder event)
+    {
+        if (beginChange(event.accountId(), event.orderId()))
+        {
+            orders.projection.onOrderPegged(event);
+        }
+    }
+
+    @Override
+    public void onCancelRequested(final CancelRequestedDecoder event)
+    {
+        orders.projection.onCancelRequested(event);
+    }
+
+    @Override
+    public void onSelfTradePrevented(final SelfTradePreventedDecoder event)
+    {
+        if (beginChange(event.accountId(), event.takerOrderId()) &&
+            beginChange(event.accountId(), event.makerOrderId()))
+        {
+            orders.projection.onSelfTradePrevented(event);
+        }
+    }
+
+    @Override
+    public void onOrderLimitsChanged(final OrderLimitsChangedDecoder event)
+    {
+        state.referenceData = state.referenceData.with(event);
     }
 
     @Override

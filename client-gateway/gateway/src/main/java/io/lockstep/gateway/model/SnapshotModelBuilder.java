@@ -261,8 +261,8 @@ public final class SnapshotModelBuilder
     {
         final int orderCount = switch (record.contingencyType())
         {
-            case OCO, OTO -> 2;
-            case OTOCO -> 3;
+            case OCO, OTO, OPO -> 2;
+            case OTOCO, OPOCO -> 3;
             default -> throw new IllegalArgumentException(
                 "an order list has an unknown type: " + record.contingencyType());
         };

@@ -24,8 +24,15 @@ public final class RandomExchange
      */
     public RandomExchange(final long seed, final int commandCount, final int snapshotAfter)
     {
+        this(seed, commandCount, snapshotAfter, 5);
+    }
+
+    /** The same with the commands and rules of a feature level. */
+    public RandomExchange(final long seed, final int commandCount, final int snapshotAfter, final int featureLevel)
+    {
         final CommandWire wire = new CommandWire();
-        final List<Command> commands = OracleRun.commands(seed, commandCount);
+        wire.featureLevel = featureLevel;
+        final List<Command> commands = OracleRun.commands(seed, commandCount, featureLevel);
         final int snapshotAt = commands.size() - commandCount + snapshotAfter;
         long logPosition = 0;
         for (int i = 0; i < commands.size(); i++)
