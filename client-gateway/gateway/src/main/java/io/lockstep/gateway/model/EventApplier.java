@@ -45,6 +45,9 @@ import org.agrona.DirectBuffer;
  */
 final class EventApplier implements EventListener
 {
+    /** Marks a trade from feature level 6 on. */
+    private static final int CREDITS_ORDER_RATES = 1;
+
     private final EventView view = new EventView();
     private final ModelState state;
     private final OrderStore orders;
@@ -376,22 +379,26 @@ final class EventApplier implements EventListener
         }
         if (beginChange(event.buyerAccountId(), event.buyerOrderId()))
         {
-            countFill(event.buyerOrderId());
+            countFill(event, event.buyerOrderId());
             orders.fill(event, Side.BUY, trade);
         }
         if (beginChange(event.sellerAccountId(), event.sellerOrderId()))
         {
-            countFill(event.sellerOrderId());
+            countFill(event, event.sellerOrderId());
             orders.fill(event, Side.SELL, trade);
         }
     }
 
-    private void countFill(final long orderId)
+    private void countFill(final TradeDecoder trade, final long orderId)
     {
         final OrderView order = orders.projection.order(orderId);
         if (null != order && 0 == order.cumQuantity())
         {
             state.orderRates.firstFill(order.accountId());
+            if (CREDITS_ORDER_RATES == trade.reserved2())
+            {
+                state.orderRates.credit(order.accountId(), state.clusterTimeNs);
+            }
         }
     }
 

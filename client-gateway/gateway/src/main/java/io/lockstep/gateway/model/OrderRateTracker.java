@@ -87,6 +87,13 @@ public final class OrderRateTracker
         }
     }
 
+    /** The cluster has taken a filled order off the account's counts. */
+    void credit(final long accountId, final long timeNs)
+    {
+        placed.computeIfPresent(accountId, (id, before) -> new Orders(
+            timeNs, Math.max(0, before.inTenSecondsOf(timeNs) - 1), Math.max(0, before.inDayOf(timeNs) - 1)));
+    }
+
     /** An order of the account has traded for the first time. */
     void firstFill(final long accountId)
     {

@@ -2,6 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 /** Writes assets and instruments to a {@link ModelSerializer}, or reads them from one. */
 final class ReferenceDataCodec
 {
+    private static final int SINCE_ORDER_LIMITS = 7;
     private static final Asset NO_ASSET = new Asset(0, "", 0);
     private static final Instrument NO_INSTRUMENT = new Instrument(
         0, "", NO_ASSET, NO_ASSET, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, InstrumentStatus.NULL_VAL, "");
@@ -33,13 +35,32 @@ final class ReferenceDataCodec
             new ArrayList<>(new TreeMap<>(known.instrumentIdsByName()).entrySet());
         image.each(names, Map.entry("", 0), (name) ->
             Map.entry(image.text(name.getKey()), image.value((int)name.getValue())));
+        final List<Map.Entry<Integer, OrderLimits>> limits =
+            new ArrayList<>(new TreeMap<>(known.orderLimitsByInstrument()).entrySet());
+        if (image.isSince(SINCE_ORDER_LIMITS))
+        {
+            image.each(limits, Map.entry(0, OrderLimits.NONE), (entry) ->
+                Map.entry(image.value((int)entry.getKey()), image(image, entry.getValue())));
+        }
         if (!image.isReading())
         {
             return known;
         }
         final Map<String, Integer> idsByName = new HashMap<>();
         names.forEach((name) -> idsByName.put(name.getKey(), name.getValue()));
-        return ReferenceData.of(assets, instruments, idsByName);
+        ReferenceData data = ReferenceData.of(assets, instruments, idsByName);
+        for (final Map.Entry<Integer, OrderLimits> entry : limits)
+        {
+            data = data.with(entry.getKey(), entry.getValue());
+        }
+        return data;
+    }
+
+    private static OrderLimits image(final ModelSerializer image, final OrderLimits known)
+    {
+        return new OrderLimits(
+            image.value(known.maxOrders()), image.value(known.maxAlgoOrders()), image.value(known.maxIcebergOrders()),
+            image.value(known.maxOrderLists()), image.value(known.maxAmendments()));
     }
 
     private static Asset image(final ModelSerializer image, final Asset asset)

@@ -2,6 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.OrderProgress;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
@@ -16,6 +17,7 @@ import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderListRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRecordDecoder;
@@ -44,6 +46,7 @@ public final class SnapshotModelBuilder
     private final OrderRecordDecoder order = new OrderRecordDecoder();
     private final OrderListRecordDecoder orderList = new OrderListRecordDecoder();
     private final OrderRateRecordDecoder orderRates = new OrderRateRecordDecoder();
+    private final OrderLimitsRecordDecoder limits = new OrderLimitsRecordDecoder();
     private final FeeRecordDecoder fees = new FeeRecordDecoder();
     private final SnapshotEndDecoder end = new SnapshotEndDecoder();
     private final ReadModel model = new ReadModel();
@@ -87,6 +90,7 @@ public final class SnapshotModelBuilder
             case OrderRecordDecoder.TEMPLATE_ID -> onOrder(order.wrap(buffer, body, length, version));
             case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(orderList.wrap(buffer, body, length, version));
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(orderRates.wrap(buffer, body, length, version));
+            case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(limits.wrap(buffer, body, length, version));
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(fees.wrap(buffer, body, length, version));
             case SnapshotEndDecoder.TEMPLATE_ID ->
             {
@@ -202,6 +206,15 @@ public final class SnapshotModelBuilder
         state.accountOf(record.accountId()).restore(
             new BalanceView(record.assetId(), record.available(), record.held(), record.version()),
             missing.timeNs());
+    }
+
+    private void onOrderLimits(final OrderLimitsRecordDecoder record)
+    {
+        final boolean isEverywhere = OrderLimitsRecordDecoder.instrumentIdNullValue() == record.instrumentId();
+        state.referenceData = state.referenceData.with(
+            isEverywhere ? ModelState.EVERYWHERE : record.instrumentId(), new OrderLimits(
+            record.maxOrders(), record.maxAlgoOrders(), record.maxIcebergOrders(), record.maxOrderLists(),
+            record.maxAmendments()));
     }
 
     private void onFees(final FeeRecordDecoder record)

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -94,5 +96,21 @@ class ExchangeRatesTest
         assertTrue(refused.body().contains("current limit is 5 orders per 10 SECOND."), refused.body());
         assertTrue(refused.body().contains("\"reject\":\"TOO_MANY_ORDERS_IN_10_SECONDS\""), refused.body());
         assertEquals("7", refused.headers().firstValue("Retry-After").orElse(null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 2"})
+    void shouldTakeAFilledOrderOffTheCountsIfTheExchangeDoes(final boolean isLevel6, final int count)
+    {
+        script.creditsOrderRates = isLevel6;
+        script.orderRates(0, 5, 100);
+        place(1);
+        place(2);
+        script.limit(3, HttpFixture.BOB, Side.BUY, TimeInForce.GTC, 5_000_000, 10, "b")
+            .trade(1, 3, HttpFixture.BOB, 1, HttpFixture.ALICE, 5_000_000, 4, Side.BUY)
+            .trade(2, 3, HttpFixture.BOB, 1, HttpFixture.ALICE, 5_000_000, 6, Side.BUY);
+        final String counts = signed("GET", "/api/v3/rateLimit/order", "recvWindow=5000").body();
+        assertTrue(counts.contains("\"limit\":5,\"count\":" + count + '}'), counts);
+        assertTrue(counts.contains("\"limit\":100,\"count\":" + count + '}'), counts);
     }
 }

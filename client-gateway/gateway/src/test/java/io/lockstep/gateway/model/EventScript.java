@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.BalanceLegEncoder;
@@ -27,6 +28,7 @@ import io.lockstep.sbe.event.OrderAcceptedEncoder;
 import io.lockstep.sbe.event.OrderClosedEncoder;
 import io.lockstep.sbe.event.OrderFollowingEncoder;
 import io.lockstep.sbe.event.OrderHoldRaisedEncoder;
+import io.lockstep.sbe.event.OrderLimitsChangedEncoder;
 import io.lockstep.sbe.event.OrderListCreatedEncoder;
 import io.lockstep.sbe.event.OrderMovedEncoder;
 import io.lockstep.sbe.event.OrderPendingEncoder;
@@ -49,6 +51,9 @@ public final class EventScript
     public static final int USDT = 2;
     public static final int BTC_USDT = 1;
     public static final int NO_LEG = -1;
+
+    /** Whether trades are those of feature level 6. */
+    public boolean creditsOrderRates = true;
 
     /** Receives each event's bytes. */
     public interface Consumer
@@ -446,6 +451,17 @@ public final class EventScript
         return emit();
     }
 
+    /** {@code instrumentId} is 0 for the whole exchange. */
+    public EventScript orderLimits(final int instrumentId, final OrderLimits limits)
+    {
+        header(new OrderLimitsChangedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
+            .instrumentId(0 == instrumentId ? OrderLimitsChangedEncoder.instrumentIdNullValue() : instrumentId)
+            .maxOrders(limits.maxOrders()).maxAlgoOrders(limits.maxAlgoOrders())
+            .maxIcebergOrders(limits.maxIcebergOrders()).maxOrderLists(limits.maxOrderLists())
+            .maxAmendments(limits.maxAmendments()).eventHeader());
+        return emit();
+    }
+
     public EventScript closed(
         final long orderId,
         final long accountId,
@@ -521,7 +537,7 @@ public final class EventScript
             .buyerCumQuoteAmount(bought[1]).sellerCumQuoteAmount(quote)
             .buyerFee(fee).sellerFee(fee).buyerRefund(0).baseAmount(base)
             .instrumentId(market).baseAssetId(BTC).quoteAssetId(USDT).takerSide(takerSide)
-            .auction(isAuction ? Bool.TRUE : Bool.FALSE).reserved2(0);
+            .auction(isAuction ? Bool.TRUE : Bool.FALSE).reserved2(creditsOrderRates ? 1 : 0);
         nextBuyerLeaves = null;
         leg(event.buyerQuote(), buyer, USDT, 0, -quote);
         leg(event.buyerBase(), buyer, BTC, base - fee, 0);

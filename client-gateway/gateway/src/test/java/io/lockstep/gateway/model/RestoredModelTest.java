@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
@@ -106,6 +107,16 @@ class RestoredModelTest
         script.reference().instrument(2, "NEW", 2, 6, 1_234);
         restore(new ModelWriter(model));
         assertEquals(1_234, restored.book(2).referencePrice());
+    }
+
+    @Test
+    void shouldKeepTheLimitsOnCountsOfOrders()
+    {
+        script.reference().orderLimits(0, new OrderLimits(1, 2, 3, 4, 0))
+            .orderLimits(1, new OrderLimits(0, 5, 6, 7, 8));
+        restore(new ModelWriter(model));
+        assertEquals(new OrderLimits(1, 2, 3, 4, 0), restored.referenceData().orderLimits(0));
+        assertEquals(new OrderLimits(0, 5, 6, 7, 8), restored.referenceData().orderLimits(1));
     }
 
     @Test

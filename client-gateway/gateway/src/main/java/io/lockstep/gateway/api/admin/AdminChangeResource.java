@@ -21,13 +21,21 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The admin routes that change accounts, instruments, fees, order rate limits and balances. */
+/** The admin routes that change accounts, instruments, fees, order limits and balances. */
 public final class AdminChangeResource
 {
     private static final long MAX_ID = (1L << 53) - 1;
     private static final int EVERYWHERE = 0;
+    private static final String MAX_ORDERS = "maxNumOrders";
+    private static final String MAX_ALGO = "maxNumAlgoOrders";
+    private static final String MAX_ICEBERG = "maxNumIcebergOrders";
+    private static final String MAX_LISTS = "maxNumOrderLists";
+    private static final String MAX_AMENDS = "maxNumOrderAmends";
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
@@ -45,6 +53,7 @@ public final class AdminChangeResource
         router.signed("POST", "/api/v1/admin/trading-halt", Permission.ADMIN, this::haltTrading);
         router.signed("POST", "/api/v1/admin/fees", Permission.ADMIN, this::setFees);
         router.signed("POST", "/api/v1/admin/order-rates", Permission.ADMIN, this::setOrderRates);
+        router.signed("POST", "/api/v1/admin/order-limits", Permission.ADMIN, this::setOrderLimits);
         router.signed("POST", "/api/v1/admin/balance-adjustments", Permission.ADMIN, this::adjustBalance);
     }
 
@@ -170,6 +179,44 @@ public final class AdminChangeResource
         {
             json.field(name, limit);
         }
+    }
+
+    /**
+     * Without a symbol, sets the limits over all markets. The command replaces all limits of its scope, so each is
+     * required: an omitted one would be lifted unnoticed.
+     */
+    private CompletableFuture<Void> setOrderLimits(final HttpCall call)
+    {
+        final Instrument instrument = symbols.optionalInstrument(call);
+        if (null != instrument && call.params().has(MAX_ORDERS))
+        {
+            throw ApiErrors.notRequired(MAX_ORDERS, "only without symbol; a market has its maxOpenOrders");
+        }
+        if (null == instrument && call.params().has(MAX_AMENDS))
+        {
+            throw ApiErrors.notRequired(MAX_AMENDS, "only with symbol");
+        }
+        final Map<String, Integer> limits = new LinkedHashMap<>();
+        final String ownLimit = null == instrument ? MAX_ORDERS : MAX_AMENDS;
+        for (final String name : List.of(ownLimit, MAX_ALGO, MAX_ICEBERG, MAX_LISTS))
+        {
+            limits.put(name, (int)call.params().mandatoryLong(name, 0, Integer.MAX_VALUE));
+        }
+        call.params().requireAllRead();
+        final PlainCommand command = new PlainCommand("SetOrderLimits", OrderState.NONE, true, (client) ->
+            client.setOrderLimits(
+                null == instrument ? EVERYWHERE : instrument.instrumentId(), limits.getOrDefault(MAX_ORDERS, 0),
+                limits.get(MAX_ALGO), limits.get(MAX_ICEBERG), limits.get(MAX_LISTS),
+                limits.getOrDefault(MAX_AMENDS, 0)));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+            {
+                final JsonWriter json =
+                    AdminParams.applied(outcome).field("symbol", null == instrument ? null : instrument.symbol());
+                limits.forEach(json::field);
+                return json.endObject();
+            })
+            .thenAccept(call::reply);
     }
 
     private CompletableFuture<Void> adjustBalance(final HttpCall call)

@@ -4,12 +4,15 @@ import io.lockstep.gateway.api.order.OrderParams;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderLimits;
+import io.lockstep.projection.ReferenceData;
 
 import java.math.BigDecimal;
 
 /** Writes the trading rules that the exchange enforces, as Binance's filters. Stateless. */
 final class FilterJsonWriter
 {
+    private static final int ALL_MARKETS = 0;
     private static final int MAX_ICEBERG_PARTS = 100;
     /** Bots derive a step's precision from the position of its digit after the point, so a point must be there. */
     private static final int MIN_DECIMALS = 8;
@@ -20,8 +23,19 @@ final class FilterJsonWriter
     {
     }
 
+    /** Writes the field {@code exchangeFilters}. */
+    static void exchangeFilters(final JsonWriter json, final ReferenceData data)
+    {
+        final OrderLimits limits = data.orderLimits(ALL_MARKETS);
+        json.beginArray("exchangeFilters");
+        count(json, "EXCHANGE_MAX_NUM_ORDERS", "maxNumOrders", limits.maxOrders());
+        counts(json, "EXCHANGE_", limits);
+        json.endArray();
+    }
+
     /** Writes the field {@code name}, an array. */
-    static void symbolFilters(final JsonWriter json, final String name, final Instrument instrument)
+    static void symbolFilters(
+        final JsonWriter json, final String name, final Instrument instrument, final ReferenceData data)
     {
         final int priceScale = instrument.priceScale();
         final int quantityScale = instrument.quantityScale();
@@ -58,7 +72,27 @@ final class FilterJsonWriter
                 .field("multiplierDown", multiplierDown(instrument))
                 .field("avgPriceMins", 0).endObject();
         }
+        final OrderLimits limits = data.orderLimits(instrument.instrumentId());
+        counts(json, "", limits);
+        count(json, "MAX_NUM_ORDER_AMENDS", "maxNumOrderAmends", limits.maxAmendments());
         json.endArray();
+    }
+
+    /** The limits that exist both for a market and for the whole exchange. */
+    private static void counts(final JsonWriter json, final String prefix, final OrderLimits limits)
+    {
+        count(json, prefix + "MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders", limits.maxAlgoOrders());
+        count(json, prefix + "MAX_NUM_ICEBERG_ORDERS", "maxNumIcebergOrders", limits.maxIcebergOrders());
+        count(json, prefix + "MAX_NUM_ORDER_LISTS", "maxNumOrderLists", limits.maxOrderLists());
+    }
+
+    /** A limit of 0 is not enforced, so it is not listed. */
+    private static void count(final JsonWriter json, final String filterType, final String field, final int limit)
+    {
+        if (0 != limit)
+        {
+            begin(json, filterType).field(field, limit).endObject();
+        }
     }
 
     /** The upper edge of the price band, as a multiple of the reference price. */

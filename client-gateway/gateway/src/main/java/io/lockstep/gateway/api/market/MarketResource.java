@@ -85,12 +85,11 @@ public final class MarketResource
                 final JsonWriter json = serverTime(call, new JsonWriter().beginObject().field("timezone", "UTC"))
                     .beginArray("rateLimits");
                 meter.writeLimits(json);
-                json.endArray()
-                    .beginArray("exchangeFilters").endArray()
-                    .beginArray("symbols");
+                FilterJsonWriter.exchangeFilters(json.endArray(), data);
+                json.beginArray("symbols");
                 if (isPermitted)
                 {
-                    selection.in(data).forEach((instrument) -> symbol(json, instrument, hasPermissionSets));
+                    selection.in(data).forEach((instrument) -> symbol(json, instrument, data, hasPermissionSets));
                 }
                 call.reply(json.endArray().endObject());
             });
@@ -131,7 +130,7 @@ public final class MarketResource
     }
 
     private static void symbol(
-        final JsonWriter json, final Instrument instrument, final boolean hasPermissionSets)
+        final JsonWriter json, final Instrument instrument, final ReferenceData data, final boolean hasPermissionSets)
     {
         final int baseScale = instrument.base().scale();
         final int quoteScale = instrument.quote().scale();
@@ -157,7 +156,7 @@ public final class MarketResource
             .field("amendAllowed", true)
             .field("isSpotTradingAllowed", true)
             .field("isMarginTradingAllowed", false);
-        FilterJsonWriter.symbolFilters(json, "filters", instrument);
+        FilterJsonWriter.symbolFilters(json, "filters", instrument, data);
         json.beginArray("permissions").endArray().beginArray("permissionSets");
         if (hasPermissionSets)
         {

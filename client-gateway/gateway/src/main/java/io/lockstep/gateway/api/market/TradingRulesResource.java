@@ -127,8 +127,9 @@ public final class TradingRulesResource
         call.params().requireAllRead();
         return cluster.read(call, (model) ->
         {
-            final JsonWriter json = new JsonWriter().beginObject().beginArray("exchangeFilters").endArray();
-            FilterJsonWriter.symbolFilters(json, "symbolFilters", instrument);
+            final JsonWriter json = new JsonWriter().beginObject();
+            FilterJsonWriter.exchangeFilters(json, model.referenceData());
+            FilterJsonWriter.symbolFilters(json, "symbolFilters", instrument, model.referenceData());
             return json.beginArray("assetFilters").endArray().endObject();
         }).thenAccept(call::reply);
     }

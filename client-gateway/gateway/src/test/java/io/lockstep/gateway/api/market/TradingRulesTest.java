@@ -3,6 +3,7 @@ package io.lockstep.gateway.api.market;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -98,11 +99,51 @@ class TradingRulesTest
     @Test
     void shouldGiveAnAccountTheFiltersOfExchangeInfo() throws IOException
     {
+        http.cluster.script.orderLimits(0, new OrderLimits(1, 2, 3, 4, 0))
+            .orderLimits(2, new OrderLimits(0, 5, 0, 0, 0));
         final ObjectMapper mapper = new ObjectMapper();
         final JsonNode info = mapper.readTree(get("exchangeInfo?symbol=BANDED"));
         final JsonNode own =
             mapper.readTree(http.signed("GET", "/api/v3/myFilters", "symbol=BANDED", http.reader).body());
         assertEquals(info.at("/symbols/0/filters"), own.get("symbolFilters"));
         assertEquals(info.get("exchangeFilters"), own.get("exchangeFilters"));
+    }
+
+    @Test
+    void shouldListTheCountsOfOrdersThatAreLimited()
+    {
+        assertHas("\"exchangeFilters\":[],", get("exchangeInfo"));
+        http.cluster.script.orderLimits(0, new OrderLimits(1, 2, 0, 4, 0))
+            .orderLimits(1, new OrderLimits(0, 0, 6, 7, 8));
+        final String info = get("exchangeInfo?symbol=BTCUSDT");
+        assertHas(
+            "\"exchangeFilters\":[{\"filterType\":\"EXCHANGE_MAX_NUM_ORDERS\",\"maxNumOrders\":1}," +
+            "{\"filterType\":\"EXCHANGE_MAX_NUM_ALGO_ORDERS\",\"maxNumAlgoOrders\":2}," +
+            "{\"filterType\":\"EXCHANGE_MAX_NUM_ORDER_LISTS\",\"maxNumOrderLists\":4}]", info);
+        assertHas(
+            "2000},{\"filterType\":\"MAX_NUM_ICEBERG_ORDERS\",\"maxNumIcebergOrders\":6}," +
+            "{\"filterType\":\"MAX_NUM_ORDER_LISTS\",\"maxNumOrderLists\":7}," +
+            "{\"filterType\":\"MAX_NUM_ORDER_AMENDS\",\"maxNumOrderAmends\":8}]", info);
+        assertFalse(get("exchangeInfo?symbol=BANDED").contains("AMENDS"));
+    }
+
+    private String setLimits(final String query)
+    {
+        return http.signed(
+            "POST", "/api/v1/admin/order-limits", "maxNumAlgoOrders=2&maxNumIcebergOrders=3&maxNumOrderLists=4" + query,
+            http.admin).body();
+    }
+
+    @Test
+    void shouldSetAllLimitsOfAScopeOrNone()
+    {
+        assertHas("maxNumOrders: required", setLimits(""));
+        assertHas("maxNumOrderAmends: only with symbol", setLimits("&maxNumOrders=1&maxNumOrderAmends=5"));
+        assertHas("maxNumOrders: only without symbol", setLimits("&symbol=BANDED&maxNumOrders=1"));
+        setLimits("&maxNumOrders=1");
+        setLimits("&symbol=BANDED&maxNumOrderAmends=5");
+        http.cluster.assertSent(
+            (client) -> client.setOrderLimits(0, 1, 2, 3, 4, 0),
+            (client) -> client.setOrderLimits(2, 0, 2, 3, 4, 5));
     }
 }
