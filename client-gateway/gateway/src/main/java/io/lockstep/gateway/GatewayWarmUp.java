@@ -19,6 +19,7 @@ import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.SignedPayload;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -123,7 +124,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
                 1, ACCOUNT_ID, INSTRUMENT.instrumentId(), "rehearsal", 5_000_000, 10_000, OrderReport.NONE,
                 OrderReport.NONE, OrderReport.NONE, OrderReport.NONE, 0, 0, OrderStatus.NEW, CloseReason.NONE, Side.BUY,
                 OrderType.LIMIT, TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 0, 0, 0,
-                OrderReport.NO_LIST, 0),
+                OrderReport.NO_LIST, 0, OrderExtras.NONE),
             List.of(), 1, 0, false);
         final CompletableFuture<Outcome> result = new CompletableFuture<>();
         handOff.execute(() -> result.complete(outcome));

@@ -211,10 +211,11 @@ class CqlHistoryStoreTest
         assertTrue(found > QUERIES, "seed " + seed + " finds only " + found);
     }
 
-    /** Every field that an answer can have. */
+    /** Every field that an answer can have, except the two on prevented matches, which the store lacks. */
     private static String comparable(final OrderState order)
     {
-        return OrderReport.of(order) + ", trailing since " + order.trailingTimeNs();
+        return OrderReport.of(order).toString().replaceAll("decrementedQuantity=\\d+, preventedMatchId=-?\\d+", "") +
+            ", trailing since " + order.trailingTimeNs();
     }
 
     @Test
@@ -331,10 +332,11 @@ class CqlHistoryStoreTest
             for (int i = 0; i < QUERIES; i++)
             {
                 final long accountId = 1001 + random.nextInt(8);
-                final HistoryQuery query = random(random, true);
+                final HistoryQuery drawn = random(random, true);
+                final HistoryQuery query = drawn.isByTime() && 0 == i % 2 ? drawn.byCreation() : drawn;
                 final HistoryQuery unlimited = new HistoryQuery(
                     query.instrumentId(), query.orderId(), query.fromId(), query.startNs(), query.endNs(),
-                    query.isByTime(), query.isOldestFirst(), EVERYTHING);
+                    query.isByTime(), query.isOldestFirst(), EVERYTHING, query.isByCreation());
                 final List<String> ended = MODEL.account(accountId).orders(unlimited).entries().stream()
                     .filter((order) -> OrderStatus.FILLED == order.status() || OrderStatus.CANCELED == order.status() ||
                         OrderStatus.EXPIRED == order.status()).map(CqlHistoryStoreTest::comparable).toList();

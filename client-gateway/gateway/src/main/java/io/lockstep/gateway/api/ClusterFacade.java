@@ -8,6 +8,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.sbe.common.RejectCode;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -36,10 +37,14 @@ public final class ClusterFacade
     public CompletableFuture<Outcome> submit(final HttpCall call, final ClusterCommand command)
     {
         return port.submit(call.requester(), command, call.requestKey(command), call.expiresAtUs(), call.handOff())
-            .thenApply((outcome) ->
+            .thenCompose((outcome) ->
             {
                 call.chargeFills(outcome.fills().size());
-                return outcome;
+                // Releases accepted and dropped the tags, so a cluster that cannot keep them must not fail the request.
+                final ClusterCommand untagged =
+                    RejectCode.UNKNOWN_MESSAGE == outcome.reject() ? command.untagged() : null;
+
+                return null == untagged ? completedFuture(outcome) : submit(call, untagged);
             });
     }
 

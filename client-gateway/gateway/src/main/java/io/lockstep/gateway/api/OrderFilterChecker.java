@@ -9,7 +9,11 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.TimeInForce;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -56,6 +60,12 @@ public final class OrderFilterChecker
     public static List<Failure> failures(final OrderRequest order, final Instrument instrument, final ReadModel model)
     {
         final OrderFilterChecker filters = new OrderFilterChecker(order, instrument);
+        if (SelfTradePrevention.DECREMENT == order.selfTradePrevention() && (TimeInForce.FOK == order.timeInForce() ||
+            OrderType.LIMIT != order.orderType() && OrderType.LIMIT_MAKER != order.orderType()))
+        {
+            filters.fail(RejectCode.INVALID_COMBINATION, "selfTradePreventionMode: DECREMENT goes with a LIMIT or " +
+                "LIMIT_MAKER order only, and not with timeInForce FOK");
+        }
         if (null != model && OrderState.NONE != order.expireTimeNs() && order.expireTimeNs() <= model.clusterTimeNs())
         {
             filters.fail(RejectCode.INVALID_EXPIRY, "goodTillDate: " + NANOSECONDS.toMillis(order.expireTimeNs()) +
@@ -79,6 +89,16 @@ public final class OrderFilterChecker
         }
         filters.checkNotional();
         return filters.failures;
+    }
+
+    /** Throws for the first broken rule that depends on no state, so every copy of a request gets the same result. */
+    public static void requireStaticFilters(final OrderRequest order, final Instrument instrument)
+    {
+        final List<Failure> failures = failures(order, instrument, null);
+        if (!failures.isEmpty())
+        {
+            throw failures.get(0).error();
+        }
     }
 
     private void fail(final RejectCode reject, final String detail)
@@ -166,7 +186,7 @@ public final class OrderFilterChecker
             fail(RejectCode.INVALID_QUANTITY, "icebergQty: " + quantity(display) + " is below minQty " +
                 quantity(instrument.minQuantity()));
         }
-        else if (display <= (order.quantity() - 1) / MAX_ICEBERG_PARTS)
+        else if (OrderState.NONE != order.quantity() && display <= (order.quantity() - 1) / MAX_ICEBERG_PARTS)
         {
             failures.add(new Failure(RejectCode.INVALID_QUANTITY, "ICEBERG_PARTS", "icebergQty: " +
                 quantity(display) + " splits quantity " + quantity(order.quantity()) + " into more than " +
@@ -224,7 +244,8 @@ public final class OrderFilterChecker
         {
             return BigDecimal.valueOf(order.quoteQuantity(), instrument.quote().scale());
         }
-        if (OrderState.NONE == price || OrderState.NONE == order.quantity())
+        if (OrderState.NONE == price || OrderState.NONE == order.quantity() ||
+            OrderState.NONE == order.price() && PegPriceType.NONE != order.pegPriceType())
         {
             return null;
         }

@@ -23,7 +23,9 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ContingencyType;
+import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigDecimal;
@@ -38,6 +40,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
  */
 final class RejectExplainer
 {
+    private static final String BAD_PRICES = "The relationship of the prices for the orders is not correct.";
+
     private RejectExplainer()
     {
     }
@@ -55,6 +59,11 @@ final class RejectExplainer
         final ReadModel model)
     {
         final RejectCode reject = outcome.reject();
+        final ApiException ofOption = OrderOptionRejectExplainer.error(command, outcome, model);
+        if (null != ofOption)
+        {
+            return ofOption;
+        }
         if (command instanceof NewOrderList list)
         {
             return ofList(list, outcome, request, data, model);
@@ -67,6 +76,13 @@ final class RejectExplainer
         {
             final OrderRequest order = newOrder.terms();
             final Instrument instrument = data.instrument(order.instrumentId());
+            if (RejectCode.NO_LIQUIDITY == reject && null != model && OrderType.MARKET == order.orderType() &&
+                bestPrice(order.side(), instrument, model).isEmpty())
+            {
+                return RejectCodeMapper.errorOf(reject, request, ofOrder(newOrder, outcome, instrument, model))
+                    .forBinanceKeys(-2010, "Order book liquidity is less than symbol minimum quantity.");
+            }
+
             return OrderFilterChecker.failures(order, instrument, model).stream()
                 .filter((failure) -> reject == failure.reject()).findFirst()
                 .map(OrderFilterChecker.Failure::error)
@@ -116,13 +132,18 @@ final class RejectExplainer
     {
         final List<NewOrder> orders = list.orders();
         final RejectCode reject = outcome.reject();
-        if (RejectCode.INVALID_COMBINATION == reject && ContingencyType.OTO != list.terms().contingencyType())
+        final boolean hasPair = ContingencyType.OCO == list.terms().contingencyType() || 3 == orders.size();
+        if (RejectCode.INVALID_COMBINATION == reject && hasPair && orders.stream()
+            .noneMatch((order) -> SelfTradePrevention.DECREMENT == order.terms().selfTradePrevention()))
         {
             final Side side = orders.get(orders.size() - 1).terms().side();
+            final boolean hasIcebergStop = orders.stream().map(NewOrder::terms).anyMatch((order) ->
+                OrderState.isConditional(order.orderType()) && OrderState.NONE != order.displayQuantity());
             return new ApiException(
-                400, -2010, "The relationship of the prices for the orders is not correct.",
+                400, -2010, BAD_PRICES,
                 "a " + side + " list takes its profit at a " + (Side.SELL == side ? "higher" : "lower") +
-                " price than it stops its loss", reject);
+                " price than it stops its loss, and the last price of an OCO lies between them" +
+                (hasIcebergStop ? "; an iceberg stop needs feature level 6" : ""), reject);
         }
         if (RejectCode.DUPLICATE_CLIENT_ORDER_ID == reject)
         {
@@ -136,7 +157,9 @@ final class RejectExplainer
                 OrderFilterChecker.failures(order.terms(), instrument, model).stream()
                     .anyMatch((failure) -> reject == failure.reject()))
             .reduce((earlier, later) -> later).orElse(orders.get(0));
-        return error(broken, outcome, request, data, model);
+        final ApiException error = error(broken, outcome, request, data, model);
+
+        return RejectCode.STOP_WOULD_TRIGGER == reject ? error.forBinanceKeys(-2010, BAD_PRICES) : error;
     }
 
     /**
@@ -173,7 +196,8 @@ final class RejectExplainer
             case NO_LIQUIDITY -> 0 != newOrder.trailingDelta() ? "stopPrice: without it there must be a last price" :
                 "nobody " + (Side.BUY == order.side() ? "sells" : "buys") + " in " +
                 instrument.compactSymbol() + " what this order could trade";
-            case PRICE_OUTSIDE_BAND -> "price: " + price(order.price(), instrument) + " is more than " +
+            case PRICE_OUTSIDE_BAND -> (OrderState.NONE == order.price() ? "the pegged price" :
+                "price: " + price(order.price(), instrument)) + " is more than " +
                 Decimals.toText(instrument.priceBandBps(), 2) + " % from the last price" +
                 lastPrice(instrument, model);
             case BELOW_MIN_NOTIONAL -> "the order is worth less than minNotional " +
@@ -186,8 +210,7 @@ final class RejectExplainer
                 amount(Long.MAX_VALUE, instrument.quote());
             case INVALID_EXPIRY -> "goodTillDate: " + NANOSECONDS.toMillis(order.expireTimeNs()) +
                 " is not after the exchange's time " + NANOSECONDS.toMillis(outcome.clusterTimeNs());
-            case INVALID_COMBINATION -> "selfTradePreventionMode: DECREMENT goes with a LIMIT or LIMIT_MAKER order " +
-                "only, and not with timeInForce FOK";
+            case INVALID_COMBINATION -> "icebergQty: on a stop order it needs the cluster at feature level 6";
             default -> general(outcome, instrument, account);
         };
     }
@@ -286,8 +309,7 @@ final class RejectExplainer
             return name + " has ended" +
                 (null == order ? "" : ": " + OrderState.statusName(order.status(), order.closeReason()));
         }
-        return RejectCode.INVALID_COMBINATION == reject ?
-            name + " waits for its stop price, or others of its list are open: cancel it and place another" : null;
+        return null;
     }
 
     private static String ofAmendment(
@@ -304,7 +326,8 @@ final class RejectExplainer
             case INVALID_QUANTITY -> newQuantity + " must be more than 0";
             case QUANTITY_NOT_ON_LOT -> newQuantity + " is not a multiple of stepSize " +
                 quantity(instrument.lotSize(), instrument);
-            case INVALID_COMBINATION -> "an order that waits for its stop price keeps its quantity";
+            case INVALID_COMBINATION -> "an order by quoteOrderQty keeps its size; below feature level 6, so do an " +
+                "untriggered stop and the orders of a list";
             case INSTRUMENT_NOT_TRADING -> "symbol: the status of " + instrument.compactSymbol() + " is " +
                 instrument.status();
             default -> ofTarget(

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api;
 
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.limits.AccountOrderLimiter;
@@ -32,7 +33,8 @@ public final class RequestRateLimiter
     /** The number of orders that each route places. */
     private static final Map<String, Integer> NEW_ORDERS = Map.of(
         "/api/v3/order", 1, "/api/v3/order/cancelReplace", 1, "/api/orders", 1, "/api/v1/order/create", 1,
-        "/api/v3/orderList/oco", 2, "/api/v3/order/oco", 2, "/api/v3/orderList/oto", 2, "/api/v3/orderList/otoco", 3);
+        "/api/v3/orderList/oco", 2, "/api/v3/order/oco", 2, "/api/v3/orderList/oto", 2, "/api/v3/orderList/otoco", 3,
+        "/api/v3/orderList/opo", 2, "/api/v3/orderList/opoco", 3);
 
     private final AddressRateLimiter addressLimits;
     private final AccountOrderLimiter orderLimits;
@@ -107,7 +109,9 @@ public final class RequestRateLimiter
             useWeight(call, address, weight - 1);
         }
         final Integer orders = NEW_ORDERS.get(call.path());
-        if ("POST".equals(call.method()) && null != orders)
+        // In this mode the cancel of a cancelReplace is exempt from the limits, so its handler counts the order.
+        final boolean isCountedLater = "CANCEL_ONLY".equals(call.params().peek("orderRateLimitExceededMode"));
+        if ("POST".equals(call.method()) && null != orders && !isCountedLater)
         {
             countOrders(call, orders);
         }
@@ -134,6 +138,25 @@ public final class RequestRateLimiter
         call.header(HEADER + "ORDER-COUNT-10S", counts.get(0).count());
         call.header(HEADER + "ORDER-COUNT-1D", counts.get(1).count());
         call.orderCounts(counts);
+    }
+
+    /** Throws if the cluster's own order rate limits would reject another order of the account. */
+    public void requireClusterRoom(final long accountId)
+    {
+        final OrderRateTracker exchange = exchangeRates.get();
+        final OrderRateTracker.Limits clusterLimits = exchange.of(accountId);
+        final long nowNs = TimeUnit.MILLISECONDS.toNanos(clock.time());
+        requireRoom(clusterLimits.perDay(), exchange.inDay(accountId, nowNs), "1 DAY", TimeUnit.DAYS.toSeconds(1));
+        requireRoom(clusterLimits.perTenSeconds(), exchange.inTenSeconds(accountId, nowNs), "10 SECOND", 10);
+    }
+
+    private void requireRoom(final int limit, final int count, final String span, final long spanSeconds)
+    {
+        if (OrderRateTracker.NONE != limit && count >= limit)
+        {
+            throw ApiErrors.tooManyOrders(
+                limit, span, spanSeconds - TimeUnit.MILLISECONDS.toSeconds(clock.time()) % spanSeconds);
+        }
     }
 
     /** The counts for ten seconds and for a day, including the new orders that the exchange has not yet seen. */

@@ -27,6 +27,7 @@ public final class RequestWeights
         WEIGHTS.put(api + "ticker", (params) -> ofWindows(symbols(params)));
         WEIGHTS.put(api + "openOrders", (params) -> params.has("symbol") ? 6 : 80);
         WEIGHTS.put(api + "myTrades", (params) -> params.has("orderId") ? 5 : 20);
+        WEIGHTS.put(api + "myPreventedMatches", (params) -> params.has("orderId") ? 20 : 2);
         WEIGHTS.put("POST /api/v3/batchOrders", (params) ->
             orders(count(params, "batchOrders", '{')));
         WEIGHTS.put("DELETE /api/v3/batchOrders", (params) ->

@@ -72,6 +72,15 @@ public sealed interface ClusterCommand
         return null;
     }
 
+    /**
+     * The same command without its strategy tags and cancel id, for a cluster below feature level 6. Null if it has
+     * none. The orders lose their tags in place, so call it only after the cluster has rejected this command.
+     */
+    default ClusterCommand untagged()
+    {
+        return null;
+    }
+
     /** The single order that the command places; null if it places none or several. */
     default NewOrder newOrder()
     {
@@ -117,6 +126,16 @@ public sealed interface ClusterCommand
     record NewOrder(OrderRequest terms, int trailingDelta, boolean mayReuseId) implements ClusterCommand
     {
         @Override
+        public NewOrder untagged()
+        {
+            final boolean hasTags = OrderRequest.NULL_VALUE != terms.strategyId() || 0 != terms.strategyType();
+
+            return hasTags ?
+                new NewOrder(terms.strategyId(OrderRequest.NULL_VALUE).strategyType(0), trailingDelta, mayReuseId) :
+                null;
+        }
+
+        @Override
         public Request request()
         {
             if (0 != trailingDelta)
@@ -160,6 +179,18 @@ public sealed interface ClusterCommand
     record NewOrderList(OrderListRequest terms, List<NewOrder> orders) implements ClusterCommand
     {
         @Override
+        public NewOrderList untagged()
+        {
+            boolean hasTags = false;
+            for (final NewOrder order : orders)
+            {
+                hasTags |= null != order.untagged();
+            }
+
+            return hasTags ? this : null;
+        }
+
+        @Override
         public Request request()
         {
             return (client) -> client.newOrderList(terms);
@@ -176,13 +207,27 @@ public sealed interface ClusterCommand
      * Cancels an order and places its replacement atomically. {@code origClientOrderId} identifies the old order if
      * {@code orderId} is absent.
      */
-    record ReplaceOrder(long orderId, String origClientOrderId, NewOrder newOrder) implements ClusterCommand
+    record ReplaceOrder(long orderId, String origClientOrderId, NewOrder newOrder, String cancelId)
+        implements ClusterCommand
     {
+        public ReplaceOrder(final long orderId, final String origClientOrderId, final NewOrder newOrder)
+        {
+            this(orderId, origClientOrderId, newOrder, null);
+        }
+
+        @Override
+        public ReplaceOrder untagged()
+        {
+            return null != newOrder.untagged() || null != cancelId ?
+                new ReplaceOrder(orderId, origClientOrderId, newOrder) : null;
+        }
+
         @Override
         public Request request()
         {
             return (client) -> client.replaceOrder(new ReplaceRequest()
-                .order(newOrder.terms()).orderId(orderId).origClientOrderId(origClientOrderId));
+                .order(newOrder.terms()).orderId(orderId).origClientOrderId(origClientOrderId)
+                .cancelClientOrderId(cancelId));
         }
 
         @Override
@@ -230,13 +275,24 @@ public sealed interface ClusterCommand
     }
 
     /** Cancels an order. {@code origClientOrderId} identifies it if {@code orderId} is absent. */
-    record CancelOrder(long accountId, int instrumentId, long orderId, String origClientOrderId)
+    record CancelOrder(long accountId, int instrumentId, long orderId, String origClientOrderId, String cancelId)
         implements ClusterCommand
     {
+        public CancelOrder(final long accountId, final int instrumentId, final long orderId, final String clientOrderId)
+        {
+            this(accountId, instrumentId, orderId, clientOrderId, null);
+        }
+
+        @Override
+        public CancelOrder untagged()
+        {
+            return null == cancelId ? null : new CancelOrder(accountId, instrumentId, orderId, origClientOrderId);
+        }
+
         @Override
         public Request request()
         {
-            return (client) -> client.cancelOrder(accountId, instrumentId, orderId, origClientOrderId);
+            return (client) -> client.cancelOrder(accountId, instrumentId, orderId, origClientOrderId, cancelId);
         }
 
         @Override
@@ -247,13 +303,20 @@ public sealed interface ClusterCommand
     }
 
     /** Cancels the open orders of a list. {@code clientListId} identifies the list if {@code orderListId} is absent. */
-    record CancelOrderList(long accountId, int instrumentId, long orderListId, String clientListId)
+    record CancelOrderList(long accountId, int instrumentId, long orderListId, String clientListId, String cancelId)
         implements ClusterCommand
     {
         @Override
+        public CancelOrderList untagged()
+        {
+            return null == cancelId ? null :
+                new CancelOrderList(accountId, instrumentId, orderListId, clientListId, null);
+        }
+
+        @Override
         public Request request()
         {
-            return (client) -> client.cancelOrderList(accountId, instrumentId, orderListId, clientListId);
+            return (client) -> client.cancelOrderList(accountId, instrumentId, orderListId, clientListId, cancelId);
         }
     }
 

@@ -2,9 +2,11 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
@@ -35,7 +37,8 @@ public record OrderReport(
     long workingTimeNs,
     long updateTimeNs,
     long orderListId,
-    int trailingDelta) implements OrderState
+    int trailingDelta,
+    OrderExtras extras) implements OrderState
 {
     /**
      * Copies an execution report. Reports lack the stop price, display quantity, expiry and self-trade prevention mode.
@@ -70,7 +73,21 @@ public record OrderReport(
             workingTimeNs(report, known),
             report.clusterTimeNs(),
             null == known ? NO_LIST : known.orderListId(),
-            null != placed ? placed.trailingDelta() : null != known ? known.trailingDelta() : 0);
+            null != placed ? placed.trailingDelta() : null != known ? known.trailingDelta() : 0,
+            extras(report, order, known));
+    }
+
+    private static OrderExtras extras(
+        final ExecutionReportDecoder report, final OrderRequest placed, final OrderState known)
+    {
+        if (null == placed || ExecType.STATUS == report.execType())
+        {
+            return null == known ? OrderExtras.NONE : known.extras();
+        }
+
+        return new OrderExtras(
+            placed.strategyId(), placed.strategyType(), placed.pegPriceType(), placed.pegOffset(),
+            placed.quantity() - report.quantity(), NONE, false);
     }
 
     private static long workingTimeNs(final ExecutionReportDecoder report, final OrderState known)
@@ -120,6 +137,7 @@ public record OrderReport(
             order.workingTimeNs(),
             order.updateTimeNs(),
             order.orderListId(),
-            order.trailingDelta());
+            order.trailingDelta(),
+            order.extras());
     }
 }

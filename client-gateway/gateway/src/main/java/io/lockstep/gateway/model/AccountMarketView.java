@@ -16,6 +16,7 @@ final class AccountMarketView
     private final HistoryGap missing;
     private BoundedHistory<OrderHistoryEntry> closedOrders;
     private BoundedHistory<AccountTrade> trades;
+    private BoundedHistory<PreventedMatch> preventedMatches;
 
     /** {@code missing} is null if the model has the account's full history. */
     AccountMarketView(final int instrumentId, final HistoryGap missing)
@@ -34,6 +35,28 @@ final class AccountMarketView
     BoundedHistory<AccountTrade> trades()
     {
         return null != trades ? trades : BoundedHistory.lacking(missing, HistoryGap::tradeId, true);
+    }
+
+    /** Do not modify the result: it may be a temporary empty history. */
+    BoundedHistory<PreventedMatch> preventedMatches()
+    {
+        return null != preventedMatches ? preventedMatches :
+            BoundedHistory.lacking(missing, HistoryGap::eventSeq, true);
+    }
+
+    void add(final HistoryEvictor<PreventedMatch> pool, final PreventedMatch match)
+    {
+        preventedMatches = preventedMatches();
+        pool.add(preventedMatches, match);
+    }
+
+    void imageOfPreventedMatches(final ModelSerializer image, final HistoryEvictor<PreventedMatch> pool)
+    {
+        if (image.isSince(7) && image.value(null != preventedMatches))
+        {
+            preventedMatches =
+                pool.image(image, preventedMatches(), PreventedMatch.NONE, (match) -> match.image(image));
+        }
     }
 
     /** Adds a closed order. Returns the evicted order, which may belong to any account, or null. */

@@ -178,6 +178,27 @@ public final class AccountView
         return collector.page((trade) -> trade);
     }
 
+    /**
+     * Returns the retained prevented matches from an id on, oldest first.
+     *
+     * @param orderId their taker or maker, or {@link HistoryQuery#ANY_ORDER}.
+     */
+    public HistoryPage<PreventedMatch> preventedMatches(final int instrumentId, final long orderId, final long fromId)
+    {
+        final int index = indexOfMarket(instrumentId);
+        final BoundedHistory<PreventedMatch> history =
+            (index < 0 ? new AccountMarketView(instrumentId, money.missing()) : markets[index]).preventedMatches();
+        final List<PreventedMatch> matches = history.entries().stream()
+            .filter((match) -> match.matchId() >= fromId && (HistoryQuery.ANY_ORDER == orderId ||
+                match.takerOrderId() == orderId || match.makerOrderId() == orderId))
+            .toList();
+        final HistoryQuery query = new HistoryQuery(instrumentId, orderId, fromId, 0, Long.MAX_VALUE, false, true, 1);
+
+        return new HistoryPage<>(
+            matches, !history.mayHaveDropped(query, null), history.highestDroppedId(), history.lastDroppedNs(),
+            history.lastDroppedEventSeq());
+    }
+
     /** A live view; read it before the next event is applied. */
     public FundingHistory money()
     {

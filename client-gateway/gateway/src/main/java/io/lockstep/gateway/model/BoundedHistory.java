@@ -141,7 +141,7 @@ final class BoundedHistory<T extends EvictableRecord>
     boolean mayHaveDropped(final HistoryQuery query, final EvictableRecord oldest)
     {
         if (lastDroppedNs < 0 || highestDroppedId < query.fromId() || lastDroppedNs < query.startNs() ||
-            firstDroppedNs > query.endNs() || highestDroppedOrderId < query.orderId())
+            !query.isByCreation() && firstDroppedNs > query.endNs() || highestDroppedOrderId < query.orderId())
         {
             return false;
         }

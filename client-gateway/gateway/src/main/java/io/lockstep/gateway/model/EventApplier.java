@@ -268,6 +268,7 @@ final class EventApplier implements EventListener
         if (beginChange(event.accountId(), event.takerOrderId()) &&
             beginChange(event.accountId(), event.makerOrderId()))
         {
+            orders.preventedMatches.onPrevented(event);
             orders.projection.onSelfTradePrevented(event);
         }
     }

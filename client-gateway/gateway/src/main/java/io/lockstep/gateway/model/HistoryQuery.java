@@ -12,6 +12,7 @@ import java.util.List;
  * @param endNs epoch time, inclusive.
  * @param isByTime whether entries are sorted by the time of their last change instead of by id.
  * @param isOldestFirst whether the page holds the oldest matching entries instead of the newest.
+ * @param isByCreation whether the time range applies to the creation of an order instead of its last change.
  */
 public record HistoryQuery(
     int instrumentId,
@@ -21,12 +22,32 @@ public record HistoryQuery(
     long endNs,
     boolean isByTime,
     boolean isOldestFirst,
-    int limit)
+    int limit,
+    boolean isByCreation)
 {
     /** Instrument id that matches all instruments. */
     public static final int EVERYWHERE = 0;
     /** Order id that matches all orders. */
     public static final long ANY_ORDER = 0;
+
+    public HistoryQuery(
+        final int instrumentId,
+        final long orderId,
+        final long fromId,
+        final long startNs,
+        final long endNs,
+        final boolean isByTime,
+        final boolean isOldestFirst,
+        final int limit)
+    {
+        this(instrumentId, orderId, fromId, startNs, endNs, isByTime, isOldestFirst, limit, false);
+    }
+
+    /** Selects the orders that were created in this query's time range, sorted by id. */
+    public HistoryQuery byCreation()
+    {
+        return new HistoryQuery(instrumentId, orderId, fromId, startNs, endNs, false, isOldestFirst, limit, true);
+    }
 
     /** Selects the newest entries of one instrument, or of {@link #EVERYWHERE}. */
     public static HistoryQuery newest(final int instrumentId, final int limit)
@@ -73,6 +94,9 @@ public record HistoryQuery(
 
     boolean isWanted(final EvictableRecord entry)
     {
-        return (ANY_ORDER == orderId || entry.orderId() == orderId) && isWanted(entry.entryId(), entry.timeNs());
+        final long timeNs =
+            isByCreation && entry instanceof OrderHistoryEntry order ? order.order().createTimeNs() : entry.timeNs();
+
+        return (ANY_ORDER == orderId || entry.orderId() == orderId) && isWanted(entry.entryId(), timeNs);
     }
 }

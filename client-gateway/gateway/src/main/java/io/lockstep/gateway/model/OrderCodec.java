@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderProgress;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
@@ -7,6 +8,7 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -29,7 +31,23 @@ final class OrderCodec
     {
         final OrderTerms terms = image(image, known.terms());
         final OrderProgress progress = image(image, known.progress());
-        return image.isReading() ? new OrderView(terms, progress) : known;
+        final OrderExtras extras = image(image, known.extras());
+
+        return image.isReading() ? new OrderView(terms, progress, extras) : known;
+    }
+
+    private static OrderExtras image(final ModelSerializer image, final OrderExtras known)
+    {
+        if (!image.isSince(7) || !image.value(!OrderExtras.NONE.equals(known)))
+        {
+            return OrderExtras.NONE;
+        }
+
+        return new OrderExtras(
+            image.value(known.strategyId()), image.value(known.strategyType()),
+            PegPriceType.get(image.code(known.pegPriceType().value())), image.value(known.pegOffset()),
+            image.value(known.decrementedQuantity()), image.value(known.preventedMatchId()),
+            image.value(known.isClosedWhilePending()));
     }
 
     private static OrderTerms image(final ModelSerializer image, final OrderTerms known)

@@ -165,10 +165,10 @@ public final class OrderListView
         return contingencyType;
     }
 
-    /** The Binance API's name for a list type. It reports OTOCO as OTO. */
+    /** The Binance API's name for a list type. It reports every list with a working order as OTO. */
     public static String typeName(final ContingencyType type)
     {
-        return ContingencyType.OTOCO == type ? "OTO" : type.name();
+        return ContingencyType.OCO == type ? "OCO" : "OTO";
     }
 
     /** The Binance API's name for the list's status; REJECT if its pending orders could not be placed. */
@@ -209,6 +209,24 @@ public final class OrderListView
     public List<OrderState> orders()
     {
         return Collections.unmodifiableList(orders);
+    }
+
+    /** The list's orders, optionally in Binance's order. */
+    public List<OrderState> orders(final boolean isStopLossFirst)
+    {
+        return isStopLossFirst && isComplete() ? stopLossFirst(contingencyType, orders) : orders();
+    }
+
+    /** Binance lists the stop loss of an OCO pair before the take profit, which has the lower id here. */
+    public static <T> List<T> stopLossFirst(final ContingencyType type, final List<T> allOrders)
+    {
+        final List<T> sorted = new ArrayList<>(allOrders);
+        if (ContingencyType.OCO == type || 3 == sorted.size())
+        {
+            Collections.swap(sorted, sorted.size() - 2, sorted.size() - 1);
+        }
+
+        return sorted;
     }
 
     /** Whether all orders of the list are closed. */

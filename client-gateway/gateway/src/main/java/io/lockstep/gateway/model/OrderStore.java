@@ -31,6 +31,8 @@ final class OrderStore implements OrderListener
     final OrderProjection projection = new OrderProjection(this);
     final OrderAmendments amendments = new OrderAmendments();
     final OrderLists lists = new OrderLists(OrderLists.MAX_CLOSED_LISTS);
+    final PreventedMatchRecorder preventedMatches;
+
     private final ModelState state;
     private final HashIndex<OrderView> closedById = new HashIndex<>(OrderView::orderId);
     private final ClientOrderIdIndex byClientOrderId = new ClientOrderIdIndex();
@@ -43,6 +45,7 @@ final class OrderStore implements OrderListener
     OrderStore(final ModelState state, final int maxClosedOrders, final int maxTrades)
     {
         this.state = state;
+        this.preventedMatches = new PreventedMatchRecorder(state, projection);
         this.closedOrders = new HistoryEvictor<>(maxClosedOrders, MAX_CLOSED_ORDERS);
         this.accountTrades = new HistoryEvictor<>(maxTrades, MAX_ACCOUNT_TRADES);
     }
@@ -70,6 +73,7 @@ final class OrderStore implements OrderListener
             closedOrders.entryCount() * HeapEstimator.CLOSED_ORDER_BYTES +
             accountTrades.entryCount() * HeapEstimator.ACCOUNT_TRADE_BYTES +
             accountMarketCount * HeapEstimator.ACCOUNT_MARKET_BYTES +
+            preventedMatches.pool.entryCount() * HeapEstimator.HISTORY_ENTRY_BYTES +
             amendments.count() * HeapEstimator.HISTORY_ENTRY_BYTES + lists.count() * HeapEstimator.ORDER_LIST_BYTES;
     }
 
@@ -188,6 +192,8 @@ final class OrderStore implements OrderListener
             }
             image.each(open, OrderCodec.BLANK, (order) -> image(image, order));
             market.image(image, closedOrders, accountTrades, (order) -> image(image, order));
+            market.imageOfPreventedMatches(image, preventedMatches.pool);
+
             return market;
         });
         // Every order causes an event, so the last event sequence is an upper bound for order ids.

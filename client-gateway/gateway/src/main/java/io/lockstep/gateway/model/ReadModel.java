@@ -145,6 +145,14 @@ public final class ReadModel
         return state.orders.amendments;
     }
 
+    /** For a listener: the match whose prevention has just reduced or closed an order, or null. */
+    public PreventedMatch preventedMatchOf(final OrderState order)
+    {
+        final PreventedMatch latest = state.orders.preventedMatches.latest();
+
+        return latest.matchId() == order.extras().preventedMatchId() ? latest : null;
+    }
+
     /** Returns null for an unknown instrument. */
     public BookView book(final int instrumentId)
     {

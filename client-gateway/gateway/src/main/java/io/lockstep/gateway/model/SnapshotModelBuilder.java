@@ -2,6 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.OrderProgress;
 import io.lockstep.projection.OrderState;
@@ -17,6 +18,7 @@ import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderListRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
@@ -43,6 +45,7 @@ public final class SnapshotModelBuilder
     private final AccountRecordDecoder account = new AccountRecordDecoder();
     private final BalanceRecordDecoder balance = new BalanceRecordDecoder();
     private final TrailingStopRecordDecoder trailingStop = new TrailingStopRecordDecoder();
+    private final OrderExtrasRecordDecoder orderExtras = new OrderExtrasRecordDecoder();
     private final OrderRecordDecoder order = new OrderRecordDecoder();
     private final OrderListRecordDecoder orderList = new OrderListRecordDecoder();
     private final OrderRateRecordDecoder orderRates = new OrderRateRecordDecoder();
@@ -58,6 +61,8 @@ public final class SnapshotModelBuilder
     /** Set by the records that precede an order record, and applied to that order. */
     private int trailingDelta;
     private boolean isPending;
+    /** Its decremented quantity is in lots, because only the order record names the instrument. */
+    private OrderExtras extras = OrderExtras.NONE;
     private boolean isWhole;
 
     /**
@@ -87,6 +92,7 @@ public final class SnapshotModelBuilder
             case PendingOrderRecordDecoder.TEMPLATE_ID -> isPending = true;
             case TrailingStopRecordDecoder.TEMPLATE_ID ->
                 trailingDelta = trailingStop.wrap(buffer, body, length, version).trailingDelta();
+            case OrderExtrasRecordDecoder.TEMPLATE_ID -> onExtras(orderExtras.wrap(buffer, body, length, version));
             case OrderRecordDecoder.TEMPLATE_ID -> onOrder(order.wrap(buffer, body, length, version));
             case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(orderList.wrap(buffer, body, length, version));
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(orderRates.wrap(buffer, body, length, version));
@@ -240,6 +246,13 @@ public final class SnapshotModelBuilder
         }
     }
 
+    private void onExtras(final OrderExtrasRecordDecoder record)
+    {
+        extras = new OrderExtras(
+            record.strategyId(), record.strategyType(), record.pegPriceType(), record.pegOffset(),
+            record.decrementedLots(), OrderState.NONE, false);
+    }
+
     private void onOrder(final OrderRecordDecoder record)
     {
         final Instrument where = model.referenceData().instrument(record.instrumentId());
@@ -262,7 +275,10 @@ public final class SnapshotModelBuilder
             record.leavesLots() * lot, isWaiting ? 0 : record.shownLots() * lot, record.cumLots() * lot,
             record.cumQuoteAmount(), isWaiting ? OrderState.NONE : record.createTimeNs(),
             hasFills ? missing.timeNs() : record.createTimeNs(), missing.eventSeq(), status, CloseReason.NONE, true,
-            OrderState.NO_LIST, trailingDelta, OrderState.NONE));
+            OrderState.NO_LIST, trailingDelta, OrderState.NONE), new OrderExtras(
+            extras.strategyId(), extras.strategyType(), extras.pegPriceType(), extras.pegOffset(),
+            extras.decrementedQuantity() * lot, OrderState.NONE, false));
+        extras = OrderExtras.NONE;
         trailingDelta = 0;
         isPending = false;
         state.orders.restore(restored);

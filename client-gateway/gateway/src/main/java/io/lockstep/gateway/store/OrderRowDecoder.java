@@ -1,6 +1,7 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderProgress;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
@@ -8,13 +9,16 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,6 +29,7 @@ final class OrderRowDecoder
 {
     private final OrderListLookup lists;
     private final Map<Long, Row> trailingStops = new HashMap<>();
+    private final Set<Long> unfilledWorkingOrders = new HashSet<>();
 
     OrderRowDecoder(final StoreSession store, final Collection<Row> orders)
     {
@@ -34,6 +39,24 @@ final class OrderRowDecoder
             orders.stream().filter((order) -> !isExpired(order) && OrderState.isConditional(typeOf(order)))
                 .map((order) -> order.getLong("order_id")).toList())
             .forEach((row) -> trailingStops.put(row.getLong("order_id"), row));
+        store.selectAll(
+            "order_id, close_reason FROM KS.orders WHERE order_id IN ?",
+            orders.stream().filter(this::isPendingClosedWithList)
+                .map((order) -> lists.idOf(order.getLong("order_id"))).distinct().toList())
+            .stream().filter((working) -> isClosedUnfilled(working.getString("close_reason")))
+            .forEach((working) -> unfilledWorkingOrders.add(working.getLong("order_id")));
+    }
+
+    private static boolean isClosedUnfilled(final String reason)
+    {
+        return null != reason && !CloseReason.NONE.name().equals(reason) &&
+            !CloseReason.ORDER_LIST.name().equals(reason);
+    }
+
+    private boolean isPendingClosedWithList(final Row order)
+    {
+        return CloseReason.ORDER_LIST.name().equals(order.getString("close_reason")) &&
+            wasPending(order.getLong("order_id"));
     }
 
     /**
@@ -74,14 +97,21 @@ final class OrderRowDecoder
             wasPending(orderId) ? lists.pendingSinceNs(orderId) : timeNs(row, "created_at"),
             row.isNull("replaces_order_id") ? OrderView.NO_ORDER : row.getLong("replaces_order_id"));
         final Row trailing = trailingStops.get(orderId);
-        final int pendingDelta = has(row, "pending_trailing_delta") ? row.getInt("pending_trailing_delta") : 0;
-        return new OrderView(terms, new OrderProgress(
+        final int pendingDelta = integer(row, "pending_trailing_delta");
+        final OrderProgress progress = new OrderProgress(
             row.getLong("leaves_quantity"), 0, row.getLong("cum_quantity"), row.getLong("cum_quote_amount"),
             workingTimeNs(row), updateTimeNs, row.getLong("event_seq"), OrderStatus.valueOf(row.getString("status")),
             row.isNull("close_reason") ? CloseReason.NONE : CloseReason.valueOf(row.getString("close_reason")),
             !isClosed(row), lists.idOf(orderId), null == trailing ? pendingDelta : trailing.getInt("trailing_delta"),
             // The last update of the trailing stop's row is the event at which the stop started to trail.
-            null == trailing || trailing.isNull("from_price") ? OrderState.NONE : timeNs(trailing, "updated_at")));
+            null == trailing || trailing.isNull("from_price") ? OrderState.NONE : timeNs(trailing, "updated_at"));
+        final boolean isClosedWhilePending =
+            isPendingClosedWithList(row) && unfilledWorkingOrders.contains(progress.orderListId());
+
+        return new OrderView(terms, progress, new OrderExtras(
+            has(row, "strategy_id") ? row.getLong("strategy_id") : OrderState.NONE, integer(row, "strategy_type"),
+            has(row, "peg_price_type") ? PegPriceType.valueOf(row.getString("peg_price_type")) : PegPriceType.NONE,
+            integer(row, "peg_offset"), 0, OrderState.NONE, isClosedWhilePending));
     }
 
     private static OrderType typeOf(final Row order)
@@ -102,6 +132,11 @@ final class OrderRowDecoder
     private static boolean has(final Row row, final String column)
     {
         return row.getColumnDefinitions().contains(column) && !row.isNull(column);
+    }
+
+    private static int integer(final Row row, final String column)
+    {
+        return has(row, column) ? row.getInt(column) : 0;
     }
 
     private static long number(final Row row, final String column)

@@ -145,7 +145,9 @@ final class StoredOrderReader
         final long accountId, final HistoryQuery query, final Dropped dropped, final QueryTimeout timeout)
     {
         final AccountEventScanner scanner = new AccountEventScanner(store, accountId, query.isOldestFirst());
-        scanner.within(beginNs(query), Math.min(query.endNs(), dropped.timeNs()));
+        scanner.within(
+            Math.max(beginNs(query), query.isByCreation() ? query.startNs() : 0),
+            Math.min(query.endNs(), dropped.timeNs()));
         return changes(scanner.rows(
             HISTORY_COLUMNS,
             (row) -> isBeginning(row.getString("event_type")) && AccountEventScanner.isInMarket(row, query),
@@ -284,11 +286,10 @@ final class StoredOrderReader
         // An order row from an earlier release has only milliseconds; the change has microseconds.
         final long updateTimeNs =
             Math.max(OrderRowDecoder.timeNs(row, "updated_at"), query.isByTime() ? change.timeNs() : 0);
-        if (!OrderRowDecoder.isClosed(row) || updateTimeNs < query.startNs() || updateTimeNs > query.endNs())
-        {
-            return null;
-        }
-        return decoder.decode(row, updateTimeNs);
+        final OrderState order = OrderRowDecoder.isClosed(row) ? decoder.decode(row, updateTimeNs) : null;
+
+        return null != order &&
+            query.isWanted(order.orderId(), query.isByCreation() ? order.createTimeNs() : updateTimeNs) ? order : null;
     }
 
     /** Whether an event type can start an order's history. A pending order has both types: PENDING, then ACCEPTED. */

@@ -42,8 +42,8 @@ final class AccountStreams
     {
     }
 
-    /** An order list that has started or finished. */
-    private record ListStatus(OrderListView list, boolean isDone)
+    /** An order list that has started or finished, or of which an order was renamed. */
+    private record ListStatus(OrderListView list, String type, boolean isDone)
     {
     }
 
@@ -71,8 +71,7 @@ final class AccountStreams
         }
         else if (isWanted(order.accountId()))
         {
-            final ExecutionReport report =
-                new ExecutionReport(order, change, fill, model.eventSeq(), model.clusterTimeNs());
+            final ExecutionReport report = new ExecutionReport(order, change, fill, model);
             if (null != fill && OrderState.NONE == order.quantity())
             {
                 lastQuoteFill = report;
@@ -82,6 +81,13 @@ final class AccountStreams
                 stopReports.add(report);
             }
             publish(report, model.referenceData());
+
+            final OrderListView renamedIn = order.oldClientOrderId().isEmpty() ? null :
+                model.orderLists().find(order.accountId(), order.orderListId());
+            if (null != renamedIn)
+            {
+                lists.add(new ListStatus(renamedIn, "UPDATED", false));
+            }
         }
     }
 
@@ -89,7 +95,7 @@ final class AccountStreams
     {
         if (isWanted(list.accountId()))
         {
-            lists.add(new ListStatus(list, list.isDone()));
+            lists.add(new ListStatus(list, list.isDone() ? "ALL_DONE" : "EXEC_STARTED", list.isDone()));
         }
     }
 
@@ -141,7 +147,7 @@ final class AccountStreams
         final OrderListView list = status.list();
         final String symbol = data.instrument(list.instrumentId()).compactSymbol();
         final long timeNs = model.clusterTimeNs();
-        final long updateTimeNs = list.updateTimeNs();
+        final long updateTimeNs = Math.max(list.updateTimeNs(), status.isDone() ? 0 : timeNs);
         queue.add(hub.accountTopics(list.accountId()), (json, times) ->
         {
             json.writeStringField("e", "listStatus");
@@ -149,13 +155,13 @@ final class AccountStreams
             json.writeStringField("s", symbol);
             json.writeNumberField("g", list.orderListId());
             json.writeStringField("c", OrderListView.typeName(list.contingencyType()));
-            json.writeStringField("l", status.isDone() ? "ALL_DONE" : "EXEC_STARTED");
+            json.writeStringField("l", status.type());
             json.writeStringField("L", status.isDone() ? list.statusName() : "EXECUTING");
             json.writeStringField("r", "NONE");
             json.writeStringField("C", list.clientListId());
             json.writeNumberField("T", times.of(updateTimeNs));
             json.writeArrayFieldStart("O");
-            for (final OrderState order : list.orders())
+            for (final OrderState order : list.orders(times.hasBinanceRule()))
             {
                 json.writeStartObject();
                 json.writeStringField("s", symbol);

@@ -3,18 +3,25 @@ package io.lockstep.gateway.stream;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.ExpiryReasonMapper;
+import io.lockstep.gateway.model.PreventedMatch;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 
 /**
  * An {@code executionReport} message of the user data stream. It is encoded after its command or later, so it copies
@@ -37,22 +44,21 @@ final class ExecutionReport
     private final long cumQuoteAmount;
     private final long workingTimeNs;
     private final CloseReason closeReason;
+    private final OrderExtras extras;
+    private final long preventedQuantity;
+    private final PreventedMatch preventedMatch;
+    private final String cancelId;
     private OrderStatus status;
     private long trailingTimeNs = OrderState.NONE;
 
     /** Captures the order's current state. For a fill, {@code change} is null; otherwise {@code fill} is null. */
-    ExecutionReport(
-        final OrderState order,
-        final OrderChange change,
-        final AccountTrade fill,
-        final long eventSeq,
-        final long timeNs)
+    ExecutionReport(final OrderState order, final OrderChange change, final AccountTrade fill, final ReadModel model)
     {
         this.order = order;
         this.change = change;
         this.fill = fill;
-        this.eventSeq = eventSeq;
-        this.timeNs = timeNs;
+        this.eventSeq = model.eventSeq();
+        this.timeNs = model.clusterTimeNs();
         this.clientOrderId = order.clientOrderId();
         this.oldClientOrderId = order.oldClientOrderId();
         this.price = order.price();
@@ -62,6 +68,20 @@ final class ExecutionReport
         this.workingTimeNs = order.workingTimeNs();
         this.closeReason = order.closeReason();
         this.status = order.status();
+        this.extras = order.extras();
+        this.preventedQuantity = order.preventedQuantity();
+        this.preventedMatch = isPrevention() ? model.preventedMatchOf(order) : null;
+        this.cancelId = order.cancelClientOrderId();
+    }
+
+    private boolean isPrevention()
+    {
+        return OrderChange.DECREMENTED == change || CloseReason.SELF_TRADE == closeReason;
+    }
+
+    private boolean isCancel()
+    {
+        return OrderChange.ENDED == change && OrderStatus.CANCELED == status;
     }
 
     OrderState order()
@@ -97,9 +117,14 @@ final class ExecutionReport
      * market order closes within its command, so it reports the executed quantity. A stop order is reported before its
      * executed quantity is known, so it reports no quantity.
      */
-    private long reportedQuantity()
+    private long reportedQuantity(final boolean includesPrevented)
     {
-        return OrderState.NONE != quantity || order.isConditional() ? quantity : order.cumQuantity();
+        if (OrderState.NONE != quantity)
+        {
+            return quantity + (includesPrevented ? extras.decrementedQuantity() : 0);
+        }
+
+        return order.isConditional() ? quantity : order.cumQuantity();
     }
 
     private String executionType()
@@ -113,8 +138,7 @@ final class ExecutionReport
             case ACCEPTED, TRIGGERED -> "NEW";
             case AMENDED -> "REPLACED";
             case DECREMENTED -> "TRADE_PREVENTION";
-            default -> CloseReason.SELF_TRADE == closeReason ? "TRADE_PREVENTION" :
-                OrderStatus.EXPIRED == status ? "EXPIRED" : "CANCELED";
+            default -> CloseReason.SELF_TRADE == closeReason ? "TRADE_PREVENTION" : "CANCELED";
         };
     }
 
@@ -125,16 +149,18 @@ final class ExecutionReport
         final int priceScale = instrument.priceScale();
         final int quantityScale = instrument.quantityScale();
         final int quoteScale = instrument.quote().scale();
-        final boolean isCancel = OrderChange.ENDED == change && OrderStatus.CANCELED == status;
+
+        final boolean isExpired =
+            OrderChange.ENDED == change && ExpiryReasonMapper.isExpired(order, times.hasBinanceRule());
         json.writeStringField("e", "executionReport");
         json.writeNumberField("E", times.of(timeNs));
         json.writeStringField("s", instrument.compactSymbol());
-        json.writeStringField("c", clientOrderId);
+        json.writeStringField("c", !cancelId.isEmpty() && times.hasBinanceRule() ? cancelId : clientOrderId);
         json.writeStringField("S", order.side().name());
         json.writeStringField("o", order.orderType().name());
         json.writeStringField("f", order.timeInForce().name());
-        decimal(json, "q", reportedQuantity(), quantityScale);
-        decimal(json, "p", price, priceScale);
+        decimal(json, "q", reportedQuantity(times.hasBinanceRule()), quantityScale);
+        decimal(json, "p", isPegged() ? 0 : price, priceScale);
         decimal(json, "P", order.stopPrice(), priceScale);
         if (0 != order.trailingDelta())
         {
@@ -146,10 +172,10 @@ final class ExecutionReport
         }
         decimal(json, "F", order.displayQuantity(), quantityScale);
         json.writeNumberField("g", order.orderListId());
-        json.writeStringField("C", isCancel ? clientOrderId : oldClientOrderId);
-        json.writeStringField("x", executionType());
-        json.writeStringField("X", OrderState.statusName(status, closeReason));
-        json.writeStringField("r", "NONE");
+        json.writeStringField("C", isCancel() && !isExpired ? clientOrderId : oldClientOrderId);
+        json.writeStringField("x", isExpired ? "EXPIRED" : executionType());
+        json.writeStringField("X", isExpired ? "EXPIRED" : OrderState.statusName(status, closeReason));
+        json.writeStringField("r", isExpired ? ExpiryReasonMapper.rejectReason(order) : ExpiryReasonMapper.NO_REJECT);
         json.writeNumberField("i", order.orderId());
         decimal(json, "l", null == fill ? 0 : fill.trade().quantity(), quantityScale);
         decimal(json, "z", cumQuantity, quantityScale);
@@ -173,6 +199,66 @@ final class ExecutionReport
         if (null != order.selfTradePrevention() && SelfTradePrevention.NULL_VAL != order.selfTradePrevention())
         {
             json.writeStringField("V", order.selfTradePrevention().name());
+        }
+        writeOptions(json, instrument);
+        writeExpiry(json, instrument, isExpired);
+    }
+
+    private boolean isPegged()
+    {
+        return PegPriceType.NONE != extras.pegPriceType();
+    }
+
+    private void writeOptions(final JsonGenerator json, final Instrument instrument) throws IOException
+    {
+        if (OrderState.NONE != extras.strategyId())
+        {
+            json.writeNumberField("j", extras.strategyId());
+        }
+        if (0 != extras.strategyType())
+        {
+            json.writeNumberField("J", extras.strategyType());
+        }
+        if (isPegged())
+        {
+            json.writeStringField("gP", extras.pegPriceType().name());
+        }
+        if (0 != extras.pegOffset())
+        {
+            json.writeStringField("gOT", "PRICE_LEVEL");
+            json.writeNumberField("gOV", extras.pegOffset());
+        }
+        if (isPegged() && OrderState.NONE != price)
+        {
+            decimal(json, "gp", price, instrument.priceScale());
+        }
+    }
+
+    private void writeExpiry(final JsonGenerator json, final Instrument instrument, final boolean isExpired)
+        throws IOException
+    {
+        if (isExpired)
+        {
+            json.writeStringField("eR", ExpiryReasonMapper.expiryReason(order));
+        }
+        if (0 != preventedQuantity)
+        {
+            decimal(json, "A", preventedQuantity, instrument.quantityScale());
+        }
+        if (null != preventedMatch)
+        {
+            final PreventedMatch match = preventedMatch;
+            final boolean isTaker = match.takerOrderId() == order.orderId();
+            json.writeNumberField("v", match.matchId());
+            decimal(json, "B", isTaker ? match.takerQuantity() : match.makerQuantity(), instrument.quantityScale());
+            json.writeNumberField("u", PreventedMatch.NO_TRADE_GROUP);
+            json.writeNumberField("U", isTaker ? match.makerOrderId() : match.takerOrderId());
+            json.writeStringField("Cs", instrument.compactSymbol());
+            decimal(json, "pl", match.quantity(), instrument.quantityScale());
+            decimal(json, "pL", match.price(), instrument.priceScale());
+            json.writeStringField("pY", BigDecimal.valueOf(match.price(), instrument.priceScale())
+                .multiply(BigDecimal.valueOf(match.quantity(), instrument.quantityScale()))
+                .setScale(instrument.quote().scale(), RoundingMode.DOWN).toPlainString());
         }
     }
 

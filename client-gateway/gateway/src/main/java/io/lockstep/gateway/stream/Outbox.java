@@ -62,8 +62,8 @@ final class Outbox
         }
     }
 
-    /** Converts nanosecond times to the subscriber's unit: milliseconds or microseconds. */
-    record Times(TimeUnit unit)
+    /** The subscriber's format: times in milliseconds or microseconds, and on an account stream its key's rule. */
+    record Times(TimeUnit unit, boolean hasBinanceRule)
     {
         long of(final long timeNs)
         {
@@ -85,7 +85,15 @@ final class Outbox
 
     static boolean isWanted(final List<Topic> topics)
     {
-        return topics.get(0).isWanted() || topics.get(1).isWanted();
+        for (int i = 0; i < topics.size(); i++)
+        {
+            if (topics.get(i).isWanted())
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /** Encodes an event. Returns the message length in bytes; 0 if the topics have no subscriber. */
@@ -117,7 +125,7 @@ final class Outbox
         try (JsonGenerator json = FACTORY.createGenerator(bytes))
         {
             json.writeStartObject();
-            event.write(json, new Times(topic.timeUnit()));
+            event.write(json, new Times(topic.timeUnit(), topic.hasBinanceRule()));
             json.writeEndObject();
         }
         catch (final IOException ex)

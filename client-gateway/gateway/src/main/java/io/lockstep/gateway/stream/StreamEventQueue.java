@@ -147,7 +147,7 @@ final class StreamEventQueue
             discard(backlog);
             return 0;
         }
-        long roomBytes = Math.max(backlog.topics.get(0).roomBytes(), backlog.topics.get(1).roomBytes());
+        long roomBytes = backlog.topics.stream().mapToLong(Topic::roomBytes).max().orElse(0);
         backlog.stalledSinceNs = backlog.isStalled ? backlog.stalledSinceNs : nowNs;
         backlog.isStalled = roomBytes <= 0;
         if (backlog.isStalled && nowNs - backlog.stalledSinceNs >= STALL_TIMEOUT_NS)

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Fans messages out from the publisher to the subscribers. The publisher never blocks: it hands its messages to the
@@ -33,10 +34,13 @@ public final class StreamHub
         return topics(name).get(UNITS.indexOf(timeUnit));
     }
 
-    /** Returns the canonical topic of an account's user data stream, in milliseconds or microseconds. */
-    public Topic accountTopic(final long accountId, final TimeUnit timeUnit)
+    /** Returns the canonical topic of an account's user data stream, for a time unit and an API key's rule. */
+    public Topic accountTopic(final long accountId, final TimeUnit timeUnit, final boolean hasBinanceRule)
     {
-        return accountTopics.computeIfAbsent(accountId, (id) -> both("account " + id)).get(UNITS.indexOf(timeUnit));
+        final List<Topic> formats = accountTopics.computeIfAbsent(accountId, (id) ->
+            Stream.concat(both("account " + id, false).stream(), both("account " + id, true).stream()).toList());
+
+        return formats.get(UNITS.indexOf(timeUnit) + (hasBinanceRule ? UNITS.size() : 0));
     }
 
     /** Must be called on the subscriber's event loop. */
@@ -63,7 +67,7 @@ public final class StreamHub
     {
         return topics.computeIfAbsent(name, (key) ->
         {
-            final List<Topic> created = both(key);
+            final List<Topic> created = both(key, false);
             newTopics.add(created);
             return created;
         });
@@ -125,8 +129,8 @@ public final class StreamHub
         });
     }
 
-    private static List<Topic> both(final String name)
+    private static List<Topic> both(final String name, final boolean hasBinanceRule)
     {
-        return UNITS.stream().map((unit) -> new Topic(name, unit)).toList();
+        return UNITS.stream().map((unit) -> new Topic(name, unit, hasBinanceRule)).toList();
     }
 }

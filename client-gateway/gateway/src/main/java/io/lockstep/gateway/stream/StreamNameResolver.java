@@ -57,12 +57,12 @@ public final class StreamNameResolver
     {
         if (isListenKey(name))
         {
-            final long accountId = listenKeys.accountOf(name);
-            if (ApiKey.NO_ACCOUNT == accountId)
+            final ApiKey owner = listenKeys.ownerOf(name);
+            if (null == owner || hasEnded(name))
             {
                 throw ApiErrors.noListenKey();
             }
-            return hub.accountTopic(accountId, timeUnit);
+            return hub.accountTopic(owner.accountId(), timeUnit, owner.hasBinanceRule());
         }
         // Some libraries append the update speed to the name of an all-markets stream.
         final String plain = name.endsWith(StreamKindParser.SLOW) ? StreamKindParser.withoutSpeed(name) : name;

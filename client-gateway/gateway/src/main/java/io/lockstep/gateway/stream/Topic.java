@@ -7,20 +7,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A stream in one time unit. Instances are canonical, so the publisher checks for subscribers without a lookup.
+ * A stream in one format. Instances are canonical, so the publisher checks for subscribers without a lookup.
  * Thread-safe.
  */
 public final class Topic
 {
     private final String name;
     private final TimeUnit timeUnit;
+    private final boolean hasBinanceRule;
     private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasNewReader = new AtomicBoolean();
 
-    Topic(final String name, final TimeUnit timeUnit)
+    Topic(final String name, final TimeUnit timeUnit, final boolean hasBinanceRule)
     {
         this.name = name;
         this.timeUnit = timeUnit;
+        this.hasBinanceRule = hasBinanceRule;
     }
 
     public String name()
@@ -32,6 +34,12 @@ public final class Topic
     TimeUnit timeUnit()
     {
         return timeUnit;
+    }
+
+    /** Whether it is an account's stream for API keys with Binance's rule. */
+    boolean hasBinanceRule()
+    {
+        return hasBinanceRule;
     }
 
     /** Whether the topic has subscribers. */

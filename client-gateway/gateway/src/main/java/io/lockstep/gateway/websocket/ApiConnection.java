@@ -305,7 +305,7 @@ final class ApiConnection extends WebSocketConnection
             throw ApiErrors.notPermitted("userDataStream.subscribe: session.logon comes first");
         }
         ApiRequestFilter.require(key, Permission.READ);
-        final Topic topic = hub.accountTopic(key.accountId(), timeUnit);
+        final Topic topic = hub.accountTopic(key.accountId(), timeUnit, key.hasBinanceRule());
         if (reads(topic))
         {
             throw ApiErrors.badRequest(

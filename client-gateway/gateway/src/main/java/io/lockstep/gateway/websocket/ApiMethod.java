@@ -38,6 +38,7 @@ record ApiMethod(String httpMethod, String path)
         get("openOrders.status", "openOrders");
         get("allOrders", "allOrders");
         get("myTrades", "myTrades");
+        get("myPreventedMatches", "myPreventedMatches");
         get("orderList.status", "orderList");
         get("openOrderLists.status", "openOrderList");
         get("allOrderLists", "allOrderList");
@@ -50,6 +51,8 @@ record ApiMethod(String httpMethod, String path)
         add("orderList.place.oco", "POST", "orderList/oco");
         add("orderList.place.oto", "POST", "orderList/oto");
         add("orderList.place.otoco", "POST", "orderList/otoco");
+        add("orderList.place.opo", "POST", "orderList/opo");
+        add("orderList.place.opoco", "POST", "orderList/opoco");
         add("orderList.cancel", "DELETE", "orderList");
         add("openOrders.cancelAll", "DELETE", "openOrders");
         add("openOrders.cancelAllAfter", "POST", "countdownCancelAll");

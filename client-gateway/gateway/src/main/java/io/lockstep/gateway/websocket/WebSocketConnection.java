@@ -53,7 +53,7 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     private final TimeUnit timeUnit;
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
     /** A topic may be subscribed to under several names. Only the first subscription delivers its messages. */
-    private final Map<Topic, Set<Subscription>> byTopic = new HashMap<>();
+    private final Map<String, Set<Subscription>> byTopic = new HashMap<>();
     private final IntConsumer meter;
     private StreamInterceptor interceptor = StreamInterceptor.NONE;
     private ChannelHandlerContext context;
@@ -170,7 +170,7 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
         if (!isClosing && null == subscriptions.putIfAbsent(name, subscription))
         {
             final Set<Subscription> ofTopic =
-                byTopic.computeIfAbsent(subscription.topic(), (topic) -> new LinkedHashSet<>());
+                byTopic.computeIfAbsent(subscription.topic().name(), (topic) -> new LinkedHashSet<>());
             ofTopic.add(subscription);
             hub.subscribe(ofTopic.iterator().next(), context.executor());
         }
@@ -182,11 +182,11 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
         final Subscription subscription = subscriptions.remove(name);
         if (null != subscription)
         {
-            final Set<Subscription> ofTopic = byTopic.get(subscription.topic());
+            final Set<Subscription> ofTopic = byTopic.get(subscription.topic().name());
             ofTopic.remove(subscription);
             if (ofTopic.isEmpty())
             {
-                byTopic.remove(subscription.topic());
+                byTopic.remove(subscription.topic().name());
             }
             else
             {
@@ -200,7 +200,7 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
 
     final boolean reads(final Topic topic)
     {
-        return byTopic.containsKey(topic);
+        return byTopic.containsKey(topic.name());
     }
 
     @Override

@@ -65,7 +65,8 @@ class ClusterCommandTest
             new AmendOrder(1001, 3, 5, null, 12, "new"));
         assertSends((client) -> client.cancelOrder(1001, 3, 5, "old"), new CancelOrder(1001, 3, 5, "old"));
         assertSends((client) -> client.queryOrder(1001, 3, 5, "old"), new QueryOrder(1001, 3, 5, "old"));
-        assertSends((client) -> client.cancelOrderList(1001, 3, 5, "list"), new CancelOrderList(1001, 3, 5, "list"));
+        assertSends(
+            (client) -> client.cancelOrderList(1001, 3, 5, "list"), new CancelOrderList(1001, 3, 5, "list", null));
         assertSends((client) -> client.massCancel(1001, 3, null), new MassCancel(1001, 3));
     }
 }

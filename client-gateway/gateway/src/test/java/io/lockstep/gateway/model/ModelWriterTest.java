@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
@@ -48,7 +49,7 @@ public class ModelWriterTest
     void shouldEqualAModelThatReadAllEvents(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
-        final RandomExchange exchange = new RandomExchange(seed, COMMANDS, 0);
+        final RandomExchange exchange = new RandomExchange(seed, COMMANDS, 0, FeatureLevel.LATEST);
         final ReadModel expected = new ReadModel();
         final int beginAt = Math.max(FIRST_EVENTS, random.nextInt(exchange.eventCount() / 2));
         ModelWriter writer = null;

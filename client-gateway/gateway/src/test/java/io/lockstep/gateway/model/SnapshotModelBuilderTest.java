@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.service.RandomExchange;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +35,7 @@ class SnapshotModelBuilderTest
     void shouldEqualAModelThatReadAllEvents(final long seed)
     {
         final int snapshotAfter = new SplittableRandom(seed).nextInt(COMMANDS - 100);
-        final RandomExchange exchange = new RandomExchange(seed, COMMANDS, snapshotAfter);
+        final RandomExchange exchange = new RandomExchange(seed, COMMANDS, snapshotAfter, FeatureLevel.LATEST);
         final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
         exchange.snapshot().forEach((record) -> snapshot.onRecord(new UnsafeBuffer(record), 0));
         assertTrue(snapshot.isWhole());

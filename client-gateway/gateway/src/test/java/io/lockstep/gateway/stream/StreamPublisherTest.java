@@ -7,6 +7,7 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ModelWriterTest;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -77,7 +78,7 @@ class StreamPublisherTest
 
         private Client subscribe(final long accountId)
         {
-            return subscribe(hub.accountTopic(accountId, TimeUnit.MILLISECONDS));
+            return subscribe(hub.accountTopic(accountId, TimeUnit.MILLISECONDS, false));
         }
 
         private void cycles(final int count)
@@ -167,7 +168,7 @@ class StreamPublisherTest
     @MethodSource("seeds")
     void shouldEndEveryClosedOrderWithOneFinalReportWhateverHistoryIsKept(final long seed)
     {
-        final RandomExchange exchange = new RandomExchange(seed, 4_000, 0);
+        final RandomExchange exchange = new RandomExchange(seed, 4_000, 0, FeatureLevel.LATEST);
         final ReadModel model = new ReadModel(Integer.MAX_VALUE, Integer.MAX_VALUE);
         final Map<Long, Client> clients = run(exchange, model);
         final Map<Long, Client> withoutHistory = run(exchange, new ReadModel(0, 1));
@@ -317,7 +318,7 @@ class StreamPublisherTest
     {
         final StreamHub hub = new StreamHub();
         final Client early = new Client();
-        hub.subscribe(new Subscription(hub.accountTopic(ALICE, TimeUnit.MILLISECONDS), early, ""),
+        hub.subscribe(new Subscription(hub.accountTopic(ALICE, TimeUnit.MILLISECONDS, false), early, ""),
             ImmediateEventExecutor.INSTANCE);
 
         new StreamPublisher(hub, () -> 0).onReady(new ReadModel(), 0);

@@ -34,8 +34,9 @@ class ApiMethodTest
         MARKET + "&side=SELL&type=LIMIT&timeInForce=GTC&quantity=0.01&price=50000.00&newClientOrderId=c1";
     private static final String REPLACEMENT = ORDER + "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=1";
     private static final String PAIR = MARKET + "&side=SELL&quantity=0.01&listClientOrderId=l1";
-    private static final String WORKING = MARKET + "&listClientOrderId=l1&workingType=LIMIT&workingSide=BUY" +
-        "&workingTimeInForce=GTC&workingPrice=50000.00&workingQuantity=0.01&pendingSide=SELL&pendingQuantity=0.01";
+    private static final String PAYING = MARKET + "&listClientOrderId=l1&workingType=LIMIT&workingSide=BUY" +
+        "&workingTimeInForce=GTC&workingPrice=50000.00&workingQuantity=0.01&pendingSide=SELL";
+    private static final String WORKING = PAYING + "&pendingQuantity=0.01";
     private static final String FIRST = MARKET + "&orderId=1";
 
     /** Method, route, what both need (nothing, a KEY, a SIGNATURE), parameters. */
@@ -82,6 +83,10 @@ class ApiMethodTest
         {"orderList.place.oto", "POST orderList/oto", "SIGNATURE", WORKING + "&pendingType=MARKET"},
         {"orderList.place.otoco", "POST orderList/otoco", "SIGNATURE", WORKING + "&pendingAboveType=LIMIT_MAKER" +
             "&pendingAbovePrice=60000.00&pendingBelowType=STOP_LOSS&pendingBelowStopPrice=40000.00"},
+        {"orderList.place.opo", "POST orderList/opo", "SIGNATURE", PAYING + "&pendingType=MARKET"},
+        {"orderList.place.opoco", "POST orderList/opoco", "SIGNATURE", PAYING + "&pendingAboveType=LIMIT_MAKER" +
+            "&pendingAbovePrice=60000.00&pendingBelowType=STOP_LOSS&pendingBelowStopPrice=40000.00"},
+        {"myPreventedMatches", "GET myPreventedMatches", "SIGNATURE", FIRST},
         {"orderList.cancel", "DELETE orderList", "SIGNATURE", MARKET + "&orderListId=1"},
         {"openOrders.cancelAll", "DELETE openOrders", "SIGNATURE", MARKET},
         {"openOrders.cancelAllAfter", "POST countdownCancelAll", "SIGNATURE", MARKET + "&countdownTime=5000"},

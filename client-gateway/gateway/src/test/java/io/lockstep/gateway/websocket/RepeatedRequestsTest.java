@@ -214,7 +214,7 @@ class RepeatedRequestsTest
 
         assertRepeats(
             first, trade(ALICE, "POST", "orderList/oco", query + 200).send(), "orderListId", "transactionTime");
-        final Request anew = trade(ALICES_BOT, "POST", "orderList/oco", query + 300);
+        final Request anew = trade(ALICES_BOT, "POST", "orderList/oco", query.replace("99", "98") + 300);
         final JsonNode second = anew.send();
         assertNotEquals(first.get("orderListId"), second.get("orderListId"));
         assertRepeats(second, anew.copy(), "orderListId", "transactionTime");

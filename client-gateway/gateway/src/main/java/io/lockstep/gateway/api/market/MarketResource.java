@@ -150,10 +150,12 @@ public final class MarketResource
         json.field("icebergAllowed", true)
             .field("ocoAllowed", true)
             .field("otoAllowed", true)
+            .field("opoAllowed", true)
             .field("quoteOrderQtyMarketAllowed", true)
             .field("allowTrailingStop", true)
             .field("cancelReplaceAllowed", true)
             .field("amendAllowed", true)
+            .field("pegInstructionsAllowed", true)
             .field("isSpotTradingAllowed", true)
             .field("isMarginTradingAllowed", false);
         FilterJsonWriter.symbolFilters(json, "filters", instrument, data);
@@ -165,7 +167,7 @@ public final class MarketResource
         json.endArray().field("defaultSelfTradePreventionMode", "EXPIRE_TAKER");
         strings(
             json, "allowedSelfTradePreventionModes",
-            "NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT");
+            "NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT", "TRANSFER");
         json.endObject();
     }
 

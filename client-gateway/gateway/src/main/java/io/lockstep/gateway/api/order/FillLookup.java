@@ -8,7 +8,12 @@ import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.PreventedMatch;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.SelfTradePrevention;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,15 +23,25 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * Finds the fills of a placed order for its response. The cluster's reply has no fills for a duplicate, and omits some
- * when the cluster's egress backlog is nearly full. The read model then supplies them.
+ * when the cluster's egress backlog is nearly full. The read model then supplies them, and always the prevented
+ * self-trades.
  */
 final class FillLookup
 {
     private final ClusterFacade cluster;
 
-    /** An applied order and its fills, which are null if they are not all available. */
-    record Placement(Outcome outcome, List<FillReport> fills)
+    /**
+     * An applied order.
+     *
+     * @param fills null if they are not wanted or not all available.
+     * @param preventedMatches those in which it was the taker; empty if they are not all available.
+     */
+    record Placement(Outcome outcome, OrderState order, List<FillReport> fills, List<PreventedMatch> preventedMatches)
     {
+        int rows()
+        {
+            return (null == fills ? 0 : fills.size()) + preventedMatches.size();
+        }
     }
 
     FillLookup(final ClusterFacade cluster)
@@ -37,15 +52,47 @@ final class FillLookup
     CompletableFuture<Placement> withFills(
         final HttpCall call, final OrderJsonWriter.Detail detail, final Outcome outcome)
     {
-        if (OrderJsonWriter.Detail.FULL != detail ||
-            outcome.fills().stream().mapToLong(FillReport::quantity).sum() >= outcome.order().cumQuantity())
+        final boolean wantsFills = OrderJsonWriter.Detail.FULL == detail;
+        final boolean hasFills =
+            outcome.fills().stream().mapToLong(FillReport::quantity).sum() >= outcome.order().cumQuantity();
+        final Placement reported =
+            new Placement(outcome, outcome.order(), wantsFills && hasFills ? outcome.fills() : null, List.of());
+        if (OrderJsonWriter.Detail.ACK == detail || !mayHaveMatchedOwn(outcome.order()) && (hasFills || !wantsFills))
         {
-            return completedFuture(new Placement(outcome, outcome.fills()));
+            return completedFuture(reported);
         }
+
         return cluster.readOrElse(
             call,
-            (model) -> new Placement(outcome, fillsOf(call.accountIn(model), outcome.order())),
-            () -> new Placement(outcome, null));
+            (model) ->
+            {
+                final AccountView account = call.accountIn(model);
+                final OrderState order = outcome.order();
+                final OrderState known = account.order(order.orderId());
+                final boolean isExpiredInMatch = null != known && CloseReason.SELF_TRADE == order.closeReason();
+
+                return new Placement(
+                    outcome, isExpiredInMatch ? OrderView.snapshotOf(known) : order,
+                    wantsFills && !hasFills ? fillsOf(account, order) : reported.fills(),
+                    preventedMatchesOf(account, order));
+            },
+            () -> reported);
+    }
+
+    /** EXPIRE_MAKER leaves no trace in the taker's own reports. */
+    private static boolean mayHaveMatchedOwn(final OrderState order)
+    {
+        return CloseReason.SELF_TRADE == order.closeReason() || 0 != order.preventedQuantity() ||
+            SelfTradePrevention.EXPIRE_MAKER == order.selfTradePrevention() &&
+            OrderType.LIMIT_MAKER != order.orderType() && OrderState.NONE != order.workingTimeNs();
+    }
+
+    static List<PreventedMatch> preventedMatchesOf(final AccountView account, final OrderState order)
+    {
+        final HistoryPage<PreventedMatch> matches = account.preventedMatches(order.instrumentId(), order.orderId(), 0);
+
+        return !matches.isWhole() ? List.of() :
+            matches.entries().stream().filter((match) -> match.takerOrderId() == order.orderId()).toList();
     }
 
     /** An order's fills from the model; null if the model does not have them all. */

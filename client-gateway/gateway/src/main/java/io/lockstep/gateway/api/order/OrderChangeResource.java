@@ -1,6 +1,5 @@
 package io.lockstep.gateway.api.order;
 
-import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderIdentifier;
@@ -8,19 +7,12 @@ import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
-import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.AmendOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
-import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
-import io.lockstep.gateway.cluster.FillReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.MassCancelCollector;
 import io.lockstep.gateway.model.OrderAmendment;
 import io.lockstep.gateway.model.OrderListView;
@@ -30,9 +22,6 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.common.OrderType;
-import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.sbe.common.TimeInForce;
 
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -47,7 +36,7 @@ import java.util.stream.Collectors;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** The Binance routes that replace, amend or mass-cancel orders, and the dead man's switch. */
+/** The Binance routes that amend or mass-cancel orders, and the dead man's switch. */
 public final class OrderChangeResource
 {
     /** The close reasons of a mass cancel. Orders that depend on a cancelled order are cancelled with it. */
@@ -57,242 +46,23 @@ public final class OrderChangeResource
     private static final String CANCELLED_ORDERS = "X-Cancelled-Orders";
     private static final long MAX_COUNTDOWN_MS = TimeUnit.DAYS.toMillis(1);
     private static final int EVERYWHERE = 0;
-    private static final int BAD_REQUEST = 400;
-    private static final int REPLACE_FAILED = -2022;
-    private static final int UNSUPPORTED_COMBINATION = -1014;
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
-    private final OrderParams orderParams;
-    private final CancelThenPlaceHandler cancelThenPlace;
     private final OrderPreconditions preconditions;
-    private final FillLookup fillLookup;
 
-    public OrderChangeResource(final AsyncClusterClient port, final OrderParams orderParams, final OrderResource orders)
+    public OrderChangeResource(final AsyncClusterClient port)
     {
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
-        this.orderParams = orderParams;
-        this.cancelThenPlace = new CancelThenPlaceHandler(orders);
         this.preconditions = new OrderPreconditions(cluster);
-        this.fillLookup = new FillLookup(cluster);
     }
 
     public void addTo(final Router router)
     {
-        router.signed("POST", "/api/v3/order/cancelReplace", Permission.TRADE, this::cancelReplace);
         router.signed("PUT", "/api/v3/order/amend/keepPriority", Permission.TRADE, this::amend);
         router.signed("DELETE", "/api/v3/openOrders", Permission.TRADE, this::cancelAll);
         router.signed("POST", "/api/v3/countdownCancelAll", Permission.TRADE, this::cancelAllAfter);
-    }
-
-    /** A parsed cancel-replace request. */
-    private record Replacement(OrderResource.Cancellation cancel, NewOrder order, OrderJsonWriter.Detail detail)
-    {
-        Instrument instrument()
-        {
-            return cancel.instrument();
-        }
-
-        OrderIdentifier old()
-        {
-            return cancel.name();
-        }
-
-        ReplaceOrder command()
-        {
-            return new ReplaceOrder(old().orderId(), old().clientOrderId(), order);
-        }
-    }
-
-    private CompletableFuture<Void> cancelReplace(final HttpCall call)
-    {
-        final Params params = call.params();
-        final Instrument instrument = symbols.mandatoryInstrument(call);
-        final boolean isOneCommand = isOneCommand(params.mandatory("cancelReplaceMode"));
-        final OrderResource.Cancellation cancel = new OrderResource.Cancellation(
-            instrument,
-            OrderParams.orderName(params, "cancelOrderId", "cancelOrigClientOrderId"),
-            params.optionalRequestId("cancelNewClientOrderId"),
-            CancelRestriction.of(params));
-        final NewOrder order = orderParams.newOrder(call, instrument);
-        if (isOneCommand)
-        {
-            requireReplacement(order.terms());
-            final Replacement wanted = new Replacement(cancel, order, OrderParams.detail(params, OrderType.LIMIT));
-            params.requireAllRead();
-            return checkAndReplace(call, wanted);
-        }
-        final OrderJsonWriter.Detail detail = OrderParams.detail(params, order.terms().orderType());
-        params.requireAllRead();
-        return cancelThenPlace.handle(call, cancel, order, detail);
-    }
-
-    private static boolean isOneCommand(final String mode)
-    {
-        return switch (mode)
-        {
-            case "STOP_ON_FAILURE" -> true;
-            case "ALLOW_FAILURE" -> false;
-            default -> throw ApiErrors.invalid("cancelReplaceMode", "must be STOP_ON_FAILURE or ALLOW_FAILURE");
-        };
-    }
-
-    private CompletableFuture<Void> checkAndReplace(final HttpCall call, final Replacement wanted)
-    {
-        return cluster.read(call, (model) -> changesSide(wanted, call.accountIn(model))).thenCompose((changesSide) ->
-        {
-            if (changesSide)
-            {
-                final ApiException error =
-                    unsupported("side: a replacement is on the side of the order that it replaces");
-                return preconditions.rejectUnlessApplied(call, wanted.command(), error)
-                    .thenCompose((ignored) -> replace(call, wanted));
-            }
-            final int instrumentId = wanted.instrument().instrumentId();
-            return preconditions
-                .check(call, wanted.command(), instrumentId, wanted.old(), wanted.cancel().restriction())
-                .thenCompose((violation) -> violation.isEmpty() ?
-                    replace(call, wanted) :
-                    completedFuture(violation.get()).thenAccept((error) -> failed(call, error, true)));
-        });
-    }
-
-    /**
-     * The cluster's replace command has no side field: the new order inherits the old order's side. The gateway must
-     * therefore reject a change of side itself.
-     */
-    private static boolean changesSide(final Replacement wanted, final AccountView account)
-    {
-        final OrderState old = wanted.old().find(account);
-        return null != old && old.side() != wanted.order().terms().side();
-    }
-
-    private static void requireReplacement(final OrderRequest order)
-    {
-        if (OrderType.LIMIT != order.orderType() && OrderType.LIMIT_MAKER != order.orderType())
-        {
-            throw unsupported("type: a replacement is LIMIT or LIMIT_MAKER");
-        }
-        if (TimeInForce.GTD == order.timeInForce())
-        {
-            throw unsupported("timeInForce: a replacement is GTC, IOC or FOK");
-        }
-        if (OrderState.NONE != order.displayQuantity())
-        {
-            throw unsupported("icebergQty: a replacement shows all of its quantity");
-        }
-    }
-
-    private static ApiException unsupported(final String detail)
-    {
-        return ApiErrors.badRequest(UNSUPPORTED_COMBINATION, "Unsupported order combination.", detail);
-    }
-
-    private CompletableFuture<Void> replace(final HttpCall call, final Replacement wanted)
-    {
-        return cluster.submit(call, wanted.command()).thenCompose((outcome) ->
-            ClusterFacade.isRejected(outcome) ? rejected(call, wanted, outcome) : replaced(call, wanted, outcome));
-    }
-
-    private CompletableFuture<Void> rejected(final HttpCall call, final Replacement wanted, final Outcome outcome)
-    {
-        final boolean isOldOrder = switch (outcome.reject())
-        {
-            case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED, INVALID_COMBINATION -> true;
-            default -> false;
-        };
-        final ClusterCommand cause = isOldOrder ? wanted.command() : wanted.order();
-        return cluster.explain(call, cause, outcome, RejectCodeMapper.Request.COMMAND)
-            .thenAccept((error) -> failed(call, error, isOldOrder));
-    }
-
-    /** A reject leaves the old order unchanged. Binance's format reports which half of the replacement failed. */
-    private static void failed(final HttpCall call, final ApiException error, final boolean isOldOrder)
-    {
-        if (BAD_REQUEST != error.httpStatus() || RejectCode.STALE_REQUEST == error.reject())
-        {
-            throw error;
-        }
-        final JsonWriter json = new JsonWriter().beginObject()
-            .field("code", REPLACE_FAILED)
-            .field("msg", "Order cancel-replace failed.")
-            .name("data").beginObject()
-            .field("cancelResult", isOldOrder ? "FAILURE" : "NOT_ATTEMPTED")
-            .field("newOrderResult", isOldOrder ? "NOT_ATTEMPTED" : "FAILURE");
-        failure(json, "cancelResponse", isOldOrder ? error : null);
-        failure(json, "newOrderResponse", isOldOrder ? null : error);
-        json.endObject();
-        if (null != error.detail())
-        {
-            json.field("detail", error.detail());
-        }
-        if (null != error.reject())
-        {
-            json.field("reject", error.reject().name());
-        }
-        call.reply(BAD_REQUEST, json.endObject());
-    }
-
-    private static void failure(final JsonWriter json, final String name, final ApiException error)
-    {
-        if (null == error)
-        {
-            json.field(name, (String)null);
-        }
-        else
-        {
-            json.name(name).beginObject()
-                .field("code", error.code())
-                .field("msg", error.getMessage())
-                .endObject();
-        }
-    }
-
-    /** The outcome describes the new order. The old one is read from the model, if that is available in time. */
-    private CompletableFuture<Void> replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
-    {
-        final long orderId = outcome.order().orderId();
-        return fillLookup.withFills(call, wanted.detail(), outcome).thenCompose((placed) -> cluster
-            .readOrElse(call, (model) -> OrderView.snapshotOf(call.accountIn(model).replacedBy(orderId)), () -> null)
-            .thenAccept((old) -> call.render(
-                OrderJsonWriter.rows(wanted.detail(), placed.fills()),
-                () -> call.reply(replaced(call, wanted, outcome, old, placed.fills())))));
-    }
-
-    private JsonWriter replaced(
-        final HttpCall call,
-        final Replacement wanted,
-        final Outcome outcome,
-        final OrderState old,
-        final List<FillReport> fills)
-    {
-        final JsonWriter json = OrderJsonWriter.duplicate(new JsonWriter().beginObject(), outcome)
-            .field("cancelResult", "SUCCESS")
-            .field("newOrderResult", "SUCCESS")
-            .name("cancelResponse");
-        if (null == old)
-        {
-            json.beginObject().field("symbol", wanted.instrument().compactSymbol());
-            if (OrderState.NONE != wanted.old().orderId())
-            {
-                json.field("orderId", wanted.old().orderId());
-            }
-            json.field("orderListId", -1)
-                .field("origClientOrderId", wanted.old().clientOrderId())
-                .field("clientOrderId", wanted.cancel().cancelId())
-                .field("transactTime", call.time(outcome.clusterTimeNs()))
-                .field("status", "CANCELED")
-                .endObject();
-        }
-        else
-        {
-            OrderJsonWriter.cancelled(call, json, old, outcome, wanted.instrument(), wanted.cancel().cancelId());
-        }
-        json.name("newOrderResponse");
-        OrderJsonWriter.placed(
-            call, json, outcome, fills, wanted.instrument(), wanted.detail(), symbols.referenceData());
-        return json.endObject();
     }
 
     private CompletableFuture<Void> amend(final HttpCall call)
@@ -301,20 +71,25 @@ public final class OrderChangeResource
         final Instrument instrument = symbols.mandatoryInstrument(call);
         final OrderIdentifier name = OrderParams.orderName(params, "orderId", "origClientOrderId");
         final long quantity = OrderParams.quantity(params, "newQty", instrument);
-        final String newClientOrderId = params.optionalRequestId("newClientOrderId");
+        final String newClientOrderId = OrderParams.changeId(call, "newClientOrderId");
         params.requireAllRead();
-        if (null == newClientOrderId || null != name.clientOrderId())
+        if (!call.hasBinanceRule() && (null == newClientOrderId || null != name.clientOrderId()))
         {
             return amend(call, instrument, name, quantity, newClientOrderId, name.clientOrderId());
         }
-        // The response includes the old client order id, so look it up first.
-        return cluster.read(call, (model) -> clientOrderIdOf(name.find(call.accountIn(model))))
-            .thenCompose((oldId) -> amend(call, instrument, name, quantity, newClientOrderId, oldId));
-    }
+        // The response includes the old client order id, and Binance's newQty includes the prevented quantity.
+        final CompletableFuture<OrderState> known =
+            cluster.read(call, (model) -> OrderView.snapshotOf(name.find(call.accountIn(model))));
 
-    private static String clientOrderIdOf(final OrderState order)
-    {
-        return null == order ? null : order.clientOrderId();
+        return known.thenCompose((old) ->
+        {
+            final long prevented =
+                null != old && call.hasBinanceRule() ? old.extras().decrementedQuantity() : 0;
+            final String oldId = null == old || null != name.clientOrderId() ? name.clientOrderId() :
+                old.clientOrderId();
+
+            return amend(call, instrument, name, quantity - prevented, newClientOrderId, oldId);
+        });
     }
 
     private CompletableFuture<Void> amend(
@@ -330,34 +105,47 @@ public final class OrderChangeResource
             Objects.equals(newClientOrderId, oldClientOrderId) ? null : newClientOrderId);
         return preconditions.require(call, command, instrument.instrumentId(), name, CancelRestriction.NONE)
             .thenCompose((ignored) -> cluster.execute(call, command))
-            .thenCompose((outcome) -> outcome.isDuplicate() ?
+            .thenApply((outcome) -> requireChange(call, outcome))
+            .thenCompose((outcome) -> outcome.isDuplicate() || OrderState.NO_LIST != outcome.order().orderListId() ?
                 cluster.readOrElse(
                     call,
-                    (model) -> amendedBefore(call, model, outcome, instrument, quantity, oldClientOrderId),
+                    (model) -> amended(call, model, outcome, instrument, quantity, oldClientOrderId),
                     ClusterFacade::outcomeUnknown) :
-                completedFuture(OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId)))
+                completedFuture(OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId, null)))
             .thenAccept(call::reply);
     }
 
-    /** Answers a duplicate amend request with the earlier amendment that gave the order this quantity. */
-    private static JsonWriter amendedBefore(
+    private static Outcome requireChange(final HttpCall call, final Outcome outcome)
+    {
+        if (outcome.isRedundant() && call.hasBinanceRule())
+        {
+            throw ApiErrors.badRequest(
+                -2038, "The requested action would change no state; rejecting", "newQty: is the order's quantity");
+        }
+
+        return outcome;
+    }
+
+    /** Adds the order's list. A duplicate is answered with the earlier amendment that gave the order this quantity. */
+    private static JsonWriter amended(
         final HttpCall call,
         final ReadModel model,
-        final Outcome retry,
+        final Outcome outcome,
         final Instrument instrument,
         final long quantity,
         final String oldClientOrderId)
     {
-        for (final OrderAmendment first : model.amendments().of(retry.order().orderId(), 0, Integer.MAX_VALUE))
+        final OrderListView list = model.orderLists().find(call.accountId(), outcome.order().orderListId());
+        for (final OrderAmendment first : model.amendments().of(outcome.order().orderId(), 0, Integer.MAX_VALUE))
         {
-            if (quantity == first.quantity())
+            if (outcome.isDuplicate() && quantity == first.quantity())
             {
                 final Outcome original =
-                    Outcome.ofOrder(retry.order(), List.of(), first.eventSeq(), first.timeNs(), true);
-                return OrderJsonWriter.amended(call, original, instrument, first.oldClientOrderId());
+                    Outcome.ofOrder(outcome.order(), List.of(), first.eventSeq(), first.timeNs(), true);
+                return OrderJsonWriter.amended(call, original, instrument, first.oldClientOrderId(), list);
             }
         }
-        return OrderJsonWriter.amended(call, retry, instrument, oldClientOrderId);
+        return OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId, list);
     }
 
     private CompletableFuture<Void> cancelAllAfter(final HttpCall call)

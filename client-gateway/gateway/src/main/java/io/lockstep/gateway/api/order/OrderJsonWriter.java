@@ -6,11 +6,16 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.ExpiryReasonMapper;
+import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.PreventedMatch;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 
@@ -29,36 +34,18 @@ public final class OrderJsonWriter
     {
     }
 
+    /** Missing fills are omitted, because an empty array would claim that there are none. */
     static JsonWriter placed(
         final HttpCall call,
-        final Outcome outcome,
-        final List<FillReport> fills,
-        final Instrument instrument,
-        final Detail detail,
-        final ReferenceData data)
-    {
-        final JsonWriter json = new JsonWriter();
-        placed(call, json, outcome, fills, instrument, detail, data);
-        return json;
-    }
-
-    /** The number of fills that the response lists. */
-    static int rows(final Detail detail, final List<FillReport> fills)
-    {
-        return Detail.FULL == detail && null != fills ? fills.size() : 0;
-    }
-
-    /** If {@code fills} is null the field is omitted, because an empty array would claim that there are none. */
-    static void placed(
-        final HttpCall call,
         final JsonWriter json,
-        final Outcome outcome,
-        final List<FillReport> fills,
+        final FillLookup.Placement placement,
         final Instrument instrument,
         final Detail detail,
         final ReferenceData data)
     {
-        final OrderState order = outcome.order();
+        final Outcome outcome = placement.outcome();
+        final OrderState order = placement.order();
+        final List<FillReport> fills = placement.fills();
         json.beginObject();
         identity(json, order, instrument, order.clientOrderId());
         json.field("transactTime", call.time(outcome.clusterTimeNs()));
@@ -67,8 +54,9 @@ public final class OrderJsonWriter
         {
             state(call, json, order, instrument);
             json.field("workingTime", workingTime(call, order));
+            preventedMatches(json, placement.preventedMatches(), instrument);
         }
-        if (Detail.FULL == detail && null != fills)
+        if (null != fills)
         {
             json.beginArray("fills");
             for (final FillReport fill : fills)
@@ -84,7 +72,37 @@ public final class OrderJsonWriter
             }
             json.endArray();
         }
-        json.endObject();
+
+        return json.endObject();
+    }
+
+    private static void preventedMatches(
+        final JsonWriter json, final List<PreventedMatch> matches, final Instrument instrument)
+    {
+        if (!matches.isEmpty())
+        {
+            json.beginArray("preventedMatches");
+            matches.forEach((match) -> preventedMatch(json.beginObject(), match, instrument).endObject());
+            json.endArray();
+        }
+    }
+
+    static JsonWriter preventedMatch(final JsonWriter json, final PreventedMatch match, final Instrument instrument)
+    {
+        json.field("preventedMatchId", match.matchId())
+            .field("makerSymbol", instrument.compactSymbol())
+            .field("makerOrderId", match.makerOrderId())
+            .field("price", match.price(), instrument.priceScale());
+        if (OrderState.NONE != match.takerQuantity())
+        {
+            json.field("takerPreventedQuantity", match.takerQuantity(), instrument.quantityScale());
+        }
+        if (OrderState.NONE != match.makerQuantity())
+        {
+            json.field("makerPreventedQuantity", match.makerQuantity(), instrument.quantityScale());
+        }
+
+        return json;
     }
 
     static void cancelled(
@@ -109,8 +127,13 @@ public final class OrderJsonWriter
         return outcome.isDuplicate() ? json.field("duplicate", true) : json;
     }
 
+    /** {@code list} is the order's list, or null. */
     static JsonWriter amended(
-        final HttpCall call, final Outcome outcome, final Instrument instrument, final String oldClientOrderId)
+        final HttpCall call,
+        final Outcome outcome,
+        final Instrument instrument,
+        final String oldClientOrderId,
+        final OrderListView list)
     {
         final OrderState order = outcome.order();
         final JsonWriter json = duplicate(new JsonWriter().beginObject(), outcome)
@@ -122,10 +145,10 @@ public final class OrderJsonWriter
             .field("orderListId", order.orderListId())
             .field("origClientOrderId", null == oldClientOrderId ? order.clientOrderId() : oldClientOrderId)
             .field("clientOrderId", order.clientOrderId())
-            .field("price", orZero(order.price()), instrument.priceScale())
-            .field("qty", quantityOf(order), instrument.quantityScale())
+            .field("price", limitPrice(order), instrument.priceScale())
+            .field("qty", originalQuantity(call, order), instrument.quantityScale())
             .field("executedQty", order.cumQuantity(), instrument.quantityScale())
-            .field("preventedQty", 0, instrument.quantityScale())
+            .field("preventedQty", order.preventedQuantity(), instrument.quantityScale())
             .field("quoteOrderQty", orZero(order.quoteQuantity()), instrument.quote().scale())
             .field("cumulativeQuoteQty", order.cumQuoteAmount(), instrument.quote().scale())
             .field("status", status(order))
@@ -133,8 +156,15 @@ public final class OrderJsonWriter
             .field("type", order.orderType().name())
             .field("side", order.side().name())
             .field("workingTime", workingTime(call, order));
-        selfTradePrevention(json, order);
-        return json.endObject().endObject();
+        conditionalTerms(call, json, order, instrument);
+        json.endObject();
+        if (null != list)
+        {
+            OrderListJsonWriter.begin(call, json.name("listStatus"), list, instrument, outcome.clusterTimeNs());
+            json.endObject();
+        }
+
+        return json.endObject();
     }
 
     static void queried(
@@ -254,15 +284,23 @@ public final class OrderJsonWriter
     private static void state(
         final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
     {
-        json.field("price", orZero(order.price()), instrument.priceScale())
-            .field("origQty", quantityOf(order), instrument.quantityScale())
+        json.field("price", limitPrice(order), instrument.priceScale())
+            .field("origQty", originalQuantity(call, order), instrument.quantityScale())
             .field("executedQty", order.cumQuantity(), instrument.quantityScale())
             .field("origQuoteOrderQty", orZero(order.quoteQuantity()), instrument.quote().scale())
             .field("cummulativeQuoteQty", order.cumQuoteAmount(), instrument.quote().scale())
-            .field("status", status(order))
+            .field("status", ExpiryReasonMapper.isExpired(order, call.hasBinanceRule()) ? "EXPIRED" : status(order))
             .field("timeInForce", order.timeInForce().name())
             .field("type", order.orderType().name())
             .field("side", order.side().name());
+        conditionalTerms(call, json, order, instrument);
+        expiry(call, json, order, instrument);
+    }
+
+    /** The fields that only some orders have. */
+    private static void conditionalTerms(
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+    {
         if (OrderState.NONE != order.stopPrice())
         {
             json.field("stopPrice", order.stopPrice(), instrument.priceScale());
@@ -275,6 +313,13 @@ public final class OrderJsonWriter
         {
             json.field("trailingTime", call.time(order.trailingTimeNs()));
         }
+        else if (0 != order.trailingDelta() && call.hasBinanceRule())
+        {
+            // Without a stop price, an order outside a list trails from its creation.
+            final boolean hasTrailed =
+                OrderState.NONE == order.stopPrice() && OrderState.NO_LIST == order.orderListId();
+            json.field("trailingTime", hasTrailed ? call.time(order.createTimeNs()) : -1);
+        }
         if (OrderState.NONE != order.displayQuantity())
         {
             json.field("icebergQty", order.displayQuantity(), instrument.quantityScale());
@@ -284,6 +329,55 @@ public final class OrderJsonWriter
             json.field("goodTillDate", call.time(order.expireTimeNs()));
         }
         selfTradePrevention(json, order);
+        options(json, order, instrument);
+    }
+
+    /** Binance reports a pegged order's price in a field of its own. */
+    private static long limitPrice(final OrderState order)
+    {
+        return PegPriceType.NONE == order.extras().pegPriceType() ? orZero(order.price()) : 0;
+    }
+
+    private static void options(final JsonWriter json, final OrderState order, final Instrument instrument)
+    {
+        final OrderExtras extras = order.extras();
+        if (OrderState.NONE != extras.strategyId())
+        {
+            json.field("strategyId", extras.strategyId());
+        }
+        if (0 != extras.strategyType())
+        {
+            json.field("strategyType", extras.strategyType());
+        }
+        if (PegPriceType.NONE != extras.pegPriceType())
+        {
+            json.field("pegPriceType", extras.pegPriceType().name());
+            if (0 != extras.pegOffset())
+            {
+                json.field("pegOffsetType", "PRICE_LEVEL").field("pegOffsetValue", extras.pegOffset());
+            }
+            if (OrderState.NONE != order.price())
+            {
+                json.field("peggedPrice", order.price(), instrument.priceScale());
+            }
+        }
+    }
+
+    private static void expiry(
+        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+    {
+        if (OrderState.NONE != order.extras().preventedMatchId())
+        {
+            json.field("preventedMatchId", order.extras().preventedMatchId());
+        }
+        if (0 != order.preventedQuantity())
+        {
+            json.field("preventedQuantity", order.preventedQuantity(), instrument.quantityScale());
+        }
+        if (ExpiryReasonMapper.isExpired(order, call.hasBinanceRule()))
+        {
+            json.field("expiryReason", ExpiryReasonMapper.expiryReason(order));
+        }
     }
 
     private static void selfTradePrevention(final JsonWriter json, final OrderState order)
@@ -309,6 +403,13 @@ public final class OrderJsonWriter
     private static long workingTime(final HttpCall call, final OrderState order)
     {
         return OrderState.NONE == order.workingTimeNs() ? -1 : call.time(order.workingTimeNs());
+    }
+
+    /** At Binance, self-trade prevention never changes an order's quantity. */
+    private static long originalQuantity(final HttpCall call, final OrderState order)
+    {
+        return call.hasBinanceRule() && OrderState.NONE != order.quantity() ? order.originalQuantity() :
+            quantityOf(order);
     }
 
     private static long quantityOf(final OrderState order)

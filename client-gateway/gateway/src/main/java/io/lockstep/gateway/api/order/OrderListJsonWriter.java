@@ -28,7 +28,7 @@ final class OrderListJsonWriter
         begin(
             call, json, list.orderListId(), list.contingencyType(), list.isDone(), list.statusName(),
             list.clientListId(), instrument, transactionTimeNs);
-        orders(json, list.orders(), instrument);
+        orders(json, list.orders(call.hasBinanceRule()), instrument);
     }
 
     static void begin(
@@ -71,7 +71,11 @@ final class OrderListJsonWriter
     {
         begin(call, json, list, instrument, outcome.clusterTimeNs());
         OrderJsonWriter.duplicate(json, outcome).beginArray("orderReports");
-        orders.forEach((order) -> OrderJsonWriter.cancelled(call, json, order, outcome, instrument, cancelId));
+        for (final OrderState listed : list.orders(call.hasBinanceRule()))
+        {
+            orders.stream().filter((order) -> order.orderId() == listed.orderId())
+                .forEach((order) -> OrderJsonWriter.cancelled(call, json, order, outcome, instrument, cancelId));
+        }
         json.endArray().endObject();
     }
 

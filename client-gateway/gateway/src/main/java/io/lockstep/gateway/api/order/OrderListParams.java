@@ -7,6 +7,7 @@ import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.ContingencyType;
@@ -50,12 +51,13 @@ public final class OrderListParams
         String displayQuantity,
         String timeInForce,
         String clientOrderId,
-        String trailingDelta)
+        String trailingDelta,
+        OrderOptionParams options)
     {
         static Names after(final String prefix)
         {
             return new Names(prefix + "Price", prefix + "StopPrice", prefix + "IcebergQty", prefix + "TimeInForce",
-                prefix + "ClientOrderId", prefix + "TrailingDelta");
+                prefix + "ClientOrderId", prefix + "TrailingDelta", new OrderOptionParams(prefix));
         }
     }
 
@@ -90,8 +92,8 @@ public final class OrderListParams
         final Params params, final Terms terms, final String above, final String below, final int number)
     {
         final boolean isSale = Side.SELL == terms.side();
-        final OrderType aboveType = type(params, above + "Type", isSale ? PROFIT : LOSS);
-        final OrderType belowType = type(params, below + "Type", isSale ? LOSS : PROFIT);
+        final OrderType aboveType = pairType(params, above + "Type", below + "Type", terms.side(), isSale);
+        final OrderType belowType = pairType(params, below + "Type", above + "Type", terms.side(), !isSale);
         final Names aboveNames = Names.after(above);
         final Names belowNames = Names.after(below);
         return isSale ?
@@ -125,9 +127,64 @@ public final class OrderListParams
         return list(working, ContingencyType.OTOCO, orders);
     }
 
+    /** One-pays-the-other: as OTO, but the pending order sells what the working order has received. */
+    NewOrderList opo(final HttpCall call, final Instrument instrument)
+    {
+        final Params params = call.params();
+        final Terms working = terms(call, instrument, "workingSide", "workingQuantity");
+        final Terms pending = sellingProceeds(params, working);
+
+        return paidList(working, ContingencyType.OPO, List.of(
+            working(params, working),
+            order(params, pending, OrderParams.type(params, "pendingType"), Names.after("pending"), 2)));
+    }
+
+    /** As OTOCO, but the pending pair sells what the working order has received. */
+    NewOrderList opoco(final HttpCall call, final Instrument instrument)
+    {
+        final Params params = call.params();
+        final Terms working = terms(call, instrument, "workingSide", "workingQuantity");
+        final Terms pending = sellingProceeds(params, working);
+        final List<NewOrder> orders = new ArrayList<>(List.of(working(params, working)));
+        orders.addAll(pair(params, pending, "pendingAbove", "pendingBelow", 2));
+
+        return paidList(working, ContingencyType.OPOCO, orders);
+    }
+
+    /** The terms of the pending orders, with the working order's quantity as the upper bound of theirs. */
+    private static Terms sellingProceeds(final Params params, final Terms working)
+    {
+        final Terms pending = working.of(params, "pendingSide", "workingQuantity");
+        if (Side.BUY != working.side())
+        {
+            throw ApiErrors.badRequest(
+                -1222, "Working order in an OPO list must be a bid.", "workingSide: must be BUY");
+        }
+        if (Side.SELL != pending.side())
+        {
+            throw ApiErrors.badRequest(
+                -1223, "Pending orders in an OPO list must be asks.", "pendingSide: must be SELL");
+        }
+        if (params.has("pendingQuantity"))
+        {
+            throw ApiErrors.badRequest(
+                -1225, "Pending orders should not include the 'pendingQuantity' tag.",
+                "pendingQuantity: the pending orders sell what the working order receives");
+        }
+
+        return pending;
+    }
+
+    private static NewOrderList paidList(final Terms terms, final ContingencyType type, final List<NewOrder> orders)
+    {
+        orders.stream().skip(1).forEach((pending) -> pending.terms().quantity(OrderRequest.NULL_VALUE));
+
+        return list(terms, type, orders);
+    }
+
     private NewOrder working(final Params params, final Terms terms)
     {
-        return order(params, terms, type(params, "workingType", WORKING), Names.after("working"), 1);
+        return order(params, terms, workingType(params), Names.after("working"), 1);
     }
 
     /** The deprecated OCO form: a LIMIT_MAKER order, and a stop order with an optional limit price. */
@@ -139,10 +196,11 @@ public final class OrderListParams
         return list(
             terms, ContingencyType.OCO, List.of(
             order(params, terms, OrderType.LIMIT_MAKER,
-                new Names("price", null, "limitIcebergQty", null, "limitClientOrderId", null), 1),
+                new Names("price", null, "limitIcebergQty", null, "limitClientOrderId", null,
+                    new OrderOptionParams("limit")), 1),
             order(params, terms, hasLimit ? OrderType.STOP_LOSS_LIMIT : OrderType.STOP_LOSS,
                 new Names("stopLimitPrice", "stopPrice", "stopIcebergQty", "stopLimitTimeInForce",
-                    "stopClientOrderId", "trailingDelta"), 2)));
+                    "stopClientOrderId", "trailingDelta", new OrderOptionParams("stop")), 2)));
     }
 
     private static NewOrderList list(final Terms terms, final ContingencyType type, final List<NewOrder> orders)
@@ -170,15 +228,49 @@ public final class OrderListParams
             null == given ? clientOrderIds.next() : given);
     }
 
-    private static OrderType type(final Params params, final String name, final Set<OrderType> allowed)
+    private static OrderType workingType(final Params params)
+    {
+        final OrderType type = OrderParams.type(params, "workingType");
+        if (!WORKING.contains(type))
+        {
+            throw wrongType("workingType", WORKING);
+        }
+
+        return type;
+    }
+
+    /** The type of an OCO pair's take profit or stop loss. Binance has an error code for each misplaced type. */
+    private static OrderType pairType(
+        final Params params, final String name, final String otherName, final Side side, final boolean isProfit)
     {
         final OrderType type = OrderParams.type(params, name);
-        if (!allowed.contains(type))
+        if ((isProfit ? PROFIT : LOSS).contains(type))
         {
-            throw ApiErrors.invalid(
-                name, "must be one of " + allowed.stream().map(Enum::name).sorted().toList() + " for this side");
+            return type;
         }
-        return type;
+
+        final ApiException error = wrongType(name, isProfit ? PROFIT : LOSS);
+        final boolean isBuy = Side.BUY == side;
+        final String inOco = " order in a " + (isBuy ? "buy" : "sell") + " OCO must be ";
+        final String profitPlace = inOco + (isBuy ? "below." : "above.");
+
+        throw switch (type)
+        {
+            case LIMIT_MAKER -> type.name().equals(params.optional(otherName)) ?
+                error.forBinanceKeys(-1168, "At least one OCO order must be contingent.") :
+                error.forBinanceKeys(isBuy ? -1165 : -1166, "A limit" + profitPlace);
+            case STOP_LOSS, STOP_LOSS_LIMIT ->
+                error.forBinanceKeys(isBuy ? -1196 : -1197, "A stop loss" + inOco + (isBuy ? "above." : "below."));
+            case TAKE_PROFIT, TAKE_PROFIT_LIMIT ->
+                error.forBinanceKeys(isBuy ? -1198 : -1199, "A take profit" + profitPlace);
+            default -> error.forBinanceKeys(-1158, "Order type not supported in OCO.");
+        };
+    }
+
+    private static ApiException wrongType(final String name, final Set<OrderType> allowed)
+    {
+        return ApiErrors.invalid(
+            name, "must be one of " + allowed.stream().map(Enum::name).sorted().toList() + " for this side");
     }
 
     private NewOrder order(
@@ -186,8 +278,7 @@ public final class OrderListParams
     {
         final Instrument instrument = terms.instrument();
         final boolean isConditional = OrderState.isConditional(type);
-        final boolean hasLimit =
-            OrderType.MARKET != type && OrderType.STOP_LOSS != type && OrderType.TAKE_PROFIT != type;
+        final boolean hasLimit = OrderParams.hasLimit(type);
         final boolean hasTime = hasLimit && OrderType.LIMIT_MAKER != type;
         if (!hasLimit)
         {
@@ -203,11 +294,21 @@ public final class OrderListParams
             forbid(params, names.timeInForce(), "a " + type + " order takes none");
         }
         final TimeInForce timeInForce = hasTime ? timeInForce(params, names.timeInForce()) : TimeInForce.GTC;
-        if (isConditional || !hasLimit || TimeInForce.GTC != timeInForce)
+        if (TimeInForce.GTC != timeInForce && params.has(names.displayQuantity()))
         {
-            forbid(params, names.displayQuantity(), "only a LIMIT_MAKER order and a LIMIT order with GTC take it");
+            throw ApiErrors.notRequired(names.displayQuantity(), "only with timeInForce GTC").forBinanceKeys(
+                -1160, "Parameter '" + names.displayQuantity() + "' is not supported if " + names.timeInForce() +
+                " is not GTC.");
+        }
+        if (!hasLimit)
+        {
+            forbid(params, names.displayQuantity(), "a " + type + " order takes none");
         }
         final int trailingDelta = isConditional ? OrderParams.trailingDelta(params, names.trailingDelta()) : 0;
+        if (isConditional)
+        {
+            OrderParams.requireEither(params, names.stopPrice(), names.trailingDelta());
+        }
         final boolean hasStop = isConditional && (0 == trailingDelta || params.has(names.stopPrice()));
         final String clientOrderId = params.optionalRequestId(names.clientOrderId());
         final OrderRequest order = orderOf(terms.list(), number)
@@ -217,12 +318,14 @@ public final class OrderListParams
             .orderType(type)
             .timeInForce(timeInForce)
             .selfTradePrevention(terms.selfTradePrevention())
-            .price(hasLimit ? OrderParams.price(params, names.price(), instrument) : OrderState.NONE)
+            .price(hasLimit ? names.options().price(params, names.price(), instrument) : OrderState.NONE)
             .quantity(terms.quantity())
             .stopPrice(hasStop ? OrderParams.price(params, names.stopPrice(), instrument) : OrderState.NONE)
             .displayQuantity(null != names.displayQuantity() && params.has(names.displayQuantity()) ?
                 OrderParams.display(params, names.displayQuantity(), instrument, terms.quantity()) : OrderState.NONE)
             .clientOrderId(null == clientOrderId ? idOf(terms.clientListId(), number) : clientOrderId);
+        names.options().addTo(order, params, instrument);
+
         return new NewOrder(order, trailingDelta, false);
     }
 

@@ -57,6 +57,8 @@ public final class OrderListResource
         router.signed("POST", "/api/v3/orderList/oco", Permission.TRADE, (call) -> place(call, listParams::oco));
         router.signed("POST", "/api/v3/orderList/oto", Permission.TRADE, (call) -> place(call, listParams::oto));
         router.signed("POST", "/api/v3/orderList/otoco", Permission.TRADE, (call) -> place(call, listParams::otoco));
+        router.signed("POST", "/api/v3/orderList/opo", Permission.TRADE, (call) -> place(call, listParams::opo));
+        router.signed("POST", "/api/v3/orderList/opoco", Permission.TRADE, (call) -> place(call, listParams::opoco));
         router.signed("POST", "/api/v3/order/oco", Permission.TRADE, (call) -> place(call, listParams::legacyOco));
         router.signed("DELETE", "/api/v3/orderList", Permission.TRADE, this::cancel);
         router.signed("GET", "/api/v3/orderList", Permission.READ, this::query);
@@ -101,13 +103,12 @@ public final class OrderListResource
         final JsonWriter json = new JsonWriter();
         OrderListJsonWriter.begin(call, json, list, instrument, outcome.clusterTimeNs());
         OrderJsonWriter.duplicate(json, outcome).beginArray("orderReports");
-        for (final OrderState order : list.orders())
+        for (final OrderState order : list.orders(call.hasBinanceRule()))
         {
-            final Outcome ofOrder = Outcome.ofOrder(
-                order, List.of(), outcome.eventSeq(), outcome.clusterTimeNs(), outcome.isDuplicate());
-            OrderJsonWriter.placed(
-                call, json, ofOrder, OrderJsonWriter.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
-                instrument, detail, symbols.referenceData());
+            final FillLookup.Placement placement = new FillLookup.Placement(
+                outcome, order, OrderJsonWriter.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
+                FillLookup.preventedMatchesOf(account, order));
+            OrderJsonWriter.placed(call, json, placement, instrument, detail, symbols.referenceData());
         }
         return json.endArray().endObject();
     }
@@ -125,14 +126,16 @@ public final class OrderListResource
             // The ids that the gateway generated for this copy may differ from those of the placed list.
             throw ApiErrors.outcomeUnknown();
         }
-        long orderId = outcome.order().orderId();
+        final long orderId = outcome.order().orderId();
         OrderListJsonWriter.begin(
             call, json, orderId, command.terms().contingencyType(), false, "EXECUTING",
             command.terms().clientListId().toString(), instrument, outcome.clusterTimeNs());
         json.beginArray("orders");
-        for (final NewOrder order : command.orders())
+        final List<NewOrder> orders = command.orders();
+        for (final NewOrder order :
+            call.hasBinanceRule() ? OrderListView.stopLossFirst(command.terms().contingencyType(), orders) : orders)
         {
-            OrderListJsonWriter.order(json, orderId++, order.requestId(), instrument);
+            OrderListJsonWriter.order(json, orderId + orders.indexOf(order), order.requestId(), instrument);
         }
         return json.endArray().endObject();
     }
@@ -141,7 +144,7 @@ public final class OrderListResource
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
         final OrderIdentifier name = OrderParams.orderName(call.params(), "orderListId", "listClientOrderId");
-        final String cancelId = call.params().optionalRequestId("newClientOrderId");
+        final String cancelId = OrderParams.changeId(call, "newClientOrderId");
         call.params().requireAllRead();
         if (!name.hasBoth())
         {
@@ -171,7 +174,8 @@ public final class OrderListResource
         final String cancelId)
     {
         final CancelOrderList command =
-            new CancelOrderList(call.accountId(), instrument.instrumentId(), orderListId, clientListId);
+            new CancelOrderList(call.accountId(), instrument.instrumentId(), orderListId, clientListId, cancelId);
+
         return cluster.execute(call, command)
             .thenCompose((outcome) ->
             {

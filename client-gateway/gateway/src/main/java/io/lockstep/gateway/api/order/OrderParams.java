@@ -27,7 +27,6 @@ public final class OrderParams
     public static final int MIN_TRAILING_DELTA = 10;
     public static final int MAX_TRAILING_DELTA = 2_000;
     private static final int NOT_TRAILING = -1;
-    private static final int MIN_STRATEGY_TYPE = 1_000_000;
     private static final Map<String, Side> SIDES = Map.of("BUY", Side.BUY, "SELL", Side.SELL);
     private static final Map<String, OrderType> TYPES = Map.of(
         "LIMIT", OrderType.LIMIT,
@@ -44,7 +43,9 @@ public final class OrderParams
         "EXPIRE_TAKER", SelfTradePrevention.EXPIRE_TAKER,
         "EXPIRE_MAKER", SelfTradePrevention.EXPIRE_MAKER,
         "EXPIRE_BOTH", SelfTradePrevention.EXPIRE_BOTH,
-        "DECREMENT", SelfTradePrevention.DECREMENT);
+        "DECREMENT", SelfTradePrevention.DECREMENT,
+        // There are no trade groups, and within one account Binance's TRANSFER is DECREMENT.
+        "TRANSFER", SelfTradePrevention.DECREMENT);
     private static final long MAX_ID = (1L << 53) - 1;
 
     private final ClientOrderIdGenerator clientOrderIds;
@@ -63,6 +64,18 @@ public final class OrderParams
             throw unnamed(idName, clientIdName);
         }
         return name;
+    }
+
+    /**
+     * The client id of a cancel or an amendment, or null. Binance generates one if none is sent. Here it follows from
+     * the signed bytes, so that every copy of the request has the same.
+     */
+    static String changeId(final HttpCall call, final String name)
+    {
+        final String given = call.params().optionalRequestId(name);
+
+        return null != given || !call.hasBinanceRule() ? given :
+            "lk" + Long.toUnsignedString(call.requestKey(name).high(), Character.MAX_RADIX);
     }
 
     /** The error when neither id was sent. */
@@ -84,20 +97,26 @@ public final class OrderParams
         // Each type parses its own terms, and returns the trailing stop's distance or 0.
         final int trailingDelta = switch (order.orderType())
         {
-            case MARKET -> market(params, instrument, order);
+            case MARKET -> market(call, instrument, order);
             case LIMIT, LIMIT_MAKER -> limit(params, instrument, order);
             case STOP_LOSS_LIMIT, TAKE_PROFIT_LIMIT -> conditionalLimit(params, instrument, order);
             default -> conditionalMarket(params, instrument, order);
         };
-        checkStrategy(params);
+        OrderOptionParams.SINGLE.addTo(order, params, instrument);
         return new NewOrder(order.clientOrderId(clientOrderId(params)), trailingDelta, false);
     }
 
-    /** Validates and then drops the strategy parameters, with which clients tag orders for their own bookkeeping. */
-    private static void checkStrategy(final Params params)
+    static boolean hasLimit(final OrderType type)
     {
-        params.optionalLong("strategyId", 0, Long.MAX_VALUE, 0);
-        params.optionalLong("strategyType", MIN_STRATEGY_TYPE, Integer.MAX_VALUE, MIN_STRATEGY_TYPE);
+        return OrderType.MARKET != type && OrderType.STOP_LOSS != type && OrderType.TAKE_PROFIT != type;
+    }
+
+    static void requireEither(final Params params, final String name, final String other)
+    {
+        if (!params.has(name) && !params.has(other))
+        {
+            throw ApiErrors.mandatory(name).forBinanceKeys(-1102, unnamed(other, name).getMessage());
+        }
     }
 
     static Side side(final Params params, final String name)
@@ -120,20 +139,24 @@ public final class OrderParams
         forbid(params, "trailingDelta", "only a STOP_LOSS or TAKE_PROFIT order takes it");
         order.quantity(quantity(params, "quantity", instrument))
             .selfTradePrevention(selfTradePrevention(params))
-            .price(price(params, "price", instrument))
+            .price(OrderOptionParams.SINGLE.price(params, "price", instrument))
             .displayQuantity(display(params, instrument, timeInForce, order.quantity()));
         return 0;
     }
 
-    private static int market(final Params params, final Instrument instrument, final OrderRequest order)
+    private static int market(final HttpCall call, final Instrument instrument, final OrderRequest order)
     {
+        final Params params = call.params();
         for (final String name : new String[]{
             "price", "timeInForce", "stopPrice", "trailingDelta", "icebergQty", "goodTillDate"})
         {
             forbid(params, name, "a MARKET order takes none");
         }
         final boolean isByQuoteOnly = params.has("quoteOrderQty") && !params.has("quantity");
-        order.timeInForce(TimeInForce.IOC)
+        requireEither(params, "quantity", "quoteOrderQty");
+        // Binance reports GTC. Without a limit price it means IOC, but a capped order does not take it.
+        final boolean isGtc = call.hasBinanceRule() && (isByQuoteOnly || !params.has("quoteOrderQty"));
+        order.timeInForce(isGtc ? TimeInForce.GTC : TimeInForce.IOC)
             .selfTradePrevention(selfTradePrevention(params))
             .quantity(isByQuoteOnly ? OrderState.NONE : quantity(params, "quantity", instrument))
             .quoteQuantity(params.optionalDecimal("quoteOrderQty", instrument.quote().scale(), OrderState.NONE));
@@ -145,12 +168,13 @@ public final class OrderParams
         final TimeInForce timeInForce = mandatoryTimeInForce(params);
         order.timeInForce(timeInForce).expireTimeNs(expireTimeNs(params, timeInForce));
         forbid(params, "quoteOrderQty", "only an order without a limit price takes it");
-        forbid(params, "icebergQty", "only a LIMIT or LIMIT_MAKER order takes it");
         final int trailingDelta = trailingDelta(params, "trailingDelta");
         order.selfTradePrevention(selfTradePrevention(params))
-            .price(price(params, "price", instrument))
+            .price(OrderOptionParams.SINGLE.price(params, "price", instrument))
             .quantity(quantity(params, "quantity", instrument))
-            .stopPrice(stopPrice(params, instrument, trailingDelta));
+            .stopPrice(stopPrice(params, instrument, trailingDelta))
+            .displayQuantity(display(params, instrument, timeInForce, order.quantity()));
+
         return trailingDelta;
     }
 
@@ -199,6 +223,8 @@ public final class OrderParams
     /** A trailing stop needs no stop price. */
     private static long stopPrice(final Params params, final Instrument instrument, final int trailingDelta)
     {
+        requireEither(params, "stopPrice", "trailingDelta");
+
         return 0 == trailingDelta || params.has("stopPrice") ? price(params, "stopPrice", instrument) :
             OrderState.NONE;
     }
@@ -286,7 +312,8 @@ public final class OrderParams
         }
         if (TimeInForce.GTC != timeInForce && TimeInForce.GTD != timeInForce)
         {
-            throw ApiErrors.notRequired("icebergQty", "only with timeInForce GTC or GTD");
+            throw ApiErrors.notRequired("icebergQty", "only with timeInForce GTC or GTD")
+                .forBinanceKeys(-2010, "Unsupported order combination");
         }
         return display(params, "icebergQty", instrument, quantity);
     }
@@ -296,7 +323,9 @@ public final class OrderParams
         final long display = quantity(params, name, instrument);
         if (display <= 0 || display >= quantity)
         {
-            throw ApiErrors.invalid(name, "must be more than 0 and less than quantity");
+            final ApiException error = ApiErrors.invalid(name, "must be more than 0 and less than quantity");
+
+            throw display <= 0 ? error : error.forBinanceKeys(-2010, "IcebergQty exceeds QTY.");
         }
         return display;
     }
@@ -344,7 +373,7 @@ public final class OrderParams
         }
     }
 
-    private static <T> T choice(
+    static <T> T choice(
         final String name,
         final String given,
         final Map<String, T> choices,

@@ -8,7 +8,6 @@ import io.lockstep.gateway.api.OrderFilterChecker;
 import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
-import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
@@ -35,10 +34,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 /** The Binance routes that place, test, cancel and query single orders. */
 public final class OrderResource
 {
-    private static final int DEFAULT_ORDERS = 500;
-    private static final int MAX_ORDERS = 1_000;
-    private static final long NO_ID = -1;
-
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
     private final OrderParams orderParams;
@@ -72,7 +67,6 @@ public final class OrderResource
         router.signed("POST", "/api/v3/order/test", Permission.TRADE, this::check);
         router.signed("DELETE", "/api/v3/order", Permission.TRADE, this::cancel);
         router.signed("GET", "/api/v3/order", Permission.READ, this::query);
-        router.signed("GET", "/api/v3/allOrders", Permission.READ, this::allOrders);
     }
 
     CompletableFuture<Void> place(final HttpCall call)
@@ -91,9 +85,8 @@ public final class OrderResource
             .thenCompose((outcome) -> isIdTaken(outcome) && !order.mayReuseId() ?
                 placeAgain(call, order, outcome) : cluster.requireApplied(call, order, outcome))
             .thenCompose((outcome) -> fillLookup.withFills(call, detail, outcome))
-            .thenAccept((placed) -> call.render(OrderJsonWriter.rows(detail, placed.fills()), () ->
-                call.reply(OrderJsonWriter.placed(
-                    call, placed.outcome(), placed.fills(), instrument, detail, symbols.referenceData()))));
+            .thenAccept((placed) -> call.render(placed.rows(), () -> call.reply(
+                OrderJsonWriter.placed(call, new JsonWriter(), placed, instrument, detail, symbols.referenceData()))));
     }
 
     private static boolean isIdTaken(final Outcome outcome)
@@ -173,7 +166,7 @@ public final class OrderResource
         final Cancellation wanted = new Cancellation(
             symbols.mandatoryInstrument(call),
             OrderParams.orderName(call.params(), "orderId", "origClientOrderId"),
-            call.params().optionalRequestId("newClientOrderId"),
+            OrderParams.changeId(call, "newClientOrderId"),
             CancelRestriction.of(call.params()));
         call.params().requireAllRead();
         return cancel(call, wanted);
@@ -183,8 +176,8 @@ public final class OrderResource
     {
         final OrderIdentifier name = wanted.name();
         final Instrument instrument = wanted.instrument();
-        final CancelOrder command =
-            new CancelOrder(call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId());
+        final CancelOrder command = new CancelOrder(
+            call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId(), wanted.cancelId());
         return preconditions.require(call, command, instrument.instrumentId(), name, wanted.restriction())
             .thenCompose((ignored) -> cluster.execute(call, command))
             .thenApply(OrderResource::requireNotCancelledBefore)
@@ -320,29 +313,6 @@ public final class OrderResource
             }
             call.reply(queried(call, name, orders.get(0), instrument));
         }));
-    }
-
-    /**
-     * Pages from {@code orderId} by id, or within a time range by update time, so that no change is missed. With
-     * neither, returns the newest.
-     */
-    private CompletableFuture<Void> allOrders(final HttpCall call)
-    {
-        final Instrument instrument = symbols.mandatoryInstrument(call);
-        final long fromOrderId = call.params().optionalId("orderId", NO_ID);
-        final TimeRange times = TimeRange.of(call.params());
-        final int limit = (int)call.params().optionalLong("limit", 1, MAX_ORDERS, DEFAULT_ORDERS);
-        call.params().requireAllRead();
-        final boolean isById = NO_ID != fromOrderId || !times.isLimited();
-        final HistoryQuery query = new HistoryQuery(
-            instrument.instrumentId(), HistoryQuery.ANY_ORDER, fromOrderId, times.startNs(), times.endNs(), !isById,
-            NO_ID != fromOrderId || times.hasStart(), limit);
-        return cluster.withModel(call, (model) -> history.orders(call, model, call.accountIn(model), query, (orders) ->
-        {
-            final JsonWriter json = new JsonWriter().beginArray();
-            orders.forEach((order) -> OrderJsonWriter.queried(call, json, order, instrument));
-            call.reply(json.endArray());
-        }, "orderId", "startTime"));
     }
 
     private static JsonWriter queried(

@@ -7,6 +7,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.AmendOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -65,7 +66,7 @@ class OrderChangeRoutesTest
                 orderId, HttpFixture.ALICE, 1, "c2", 5_100_000, 20_000, OrderState.NONE, OrderState.NONE,
                 OrderState.NONE, OrderState.NONE, 0, 0, OrderStatus.NEW, CloseReason.NONE, Side.SELL, OrderType.LIMIT,
                 TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 1_700_000_000_001_000_000L,
-                1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderState.NO_LIST, 0),
+                1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderState.NO_LIST, 0, OrderExtras.NONE),
             List.of(), 10, 1_700_000_000_002_000_000L, false);
     }
 
@@ -87,7 +88,8 @@ class OrderChangeRoutesTest
         http.cluster.answer = this::replace;
         final String body = http.signed("POST", CANCEL_REPLACE, REPLACE + "&cancelNewClientOrderId=x1", http.alice)
             .body();
-        http.cluster.assertSent((client) -> client.replaceOrder(replacement().orderId(9)));
+
+        http.cluster.assertSent((client) -> client.replaceOrder(replacement().orderId(9).cancelClientOrderId("x1")));
         assertTrue(body.startsWith("{\"cancelResult\":\"SUCCESS\",\"newOrderResult\":\"SUCCESS\",\"cancelResponse\":{" +
             "\"origClientOrderId\":\"c1\",\"symbol\":\"BTCUSDT\",\"orderId\":9,\"orderListId\":-1," +
             "\"clientOrderId\":\"x1\",\"transactTime\":"), body);
@@ -132,11 +134,8 @@ class OrderChangeRoutesTest
         "STOP_ON_FAILURE|BOTH|-1130|cancelReplaceMode: must be STOP_ON_FAILURE or ALLOW_FAILURE",
         "&cancelReplaceMode=STOP_ON_FAILURE||-1102|cancelReplaceMode: required",
         "&cancelOrderId=9||-1102|cancelOrderId or cancelOrigClientOrderId: required",
-        "side=SELL|side=BUY|-1014|side: a replacement is on the side of the order that it replaces",
-        "type=LIMIT&timeInForce=GTC&quantity=0.02&price=51000|type=MARKET&quantity=1|-1014|type: a replacement is",
-        "type=LIMIT|type=STOP_LOSS_LIMIT&stopPrice=1|-1014|type: a replacement is LIMIT or LIMIT_MAKER",
-        "timeInForce=GTC|timeInForce=GTD&goodTillDate=1900000000000|-1014|timeInForce: a replacement is GTC, IOC",
-        "price=51000|price=51000&icebergQty=0.001|-1014|icebergQty: a replacement shows all",
+        "price=51000|price=51000&icebergQty=0.00001|-1013|icebergQty: 0.000010 splits quantity",
+        "price=51000|price=51000&orderRateLimitExceededMode=X|-1130|orderRateLimitExceededMode: must be CANCEL_ONLY",
         "price=51000|price=51000&cancelRestrictions=OLD|-1130|cancelRestrictions: must be ONLY_NEW or ONLY_",
         "price=51000|price=51000.001|-1013|price: 51000.001 is not a multiple of tickSize 0.01",
         "BTCUSDT|ETHUSDT|-1121|symbol: no such instrument"

@@ -225,7 +225,7 @@ class OrderListRoutesTest
         assertEquals("CANCELED", cancelled.at("/orderReports/0/status").asText());
         assertEquals("CANCELED", cancelled.at("/orderReports/1/status").asText());
         assertEquals(
-            new CancelOrderList(ALICE, 1, 10, null), http.cluster.commands.get(http.cluster.commands.size() - 1));
+            new CancelOrderList(ALICE, 1, 10, null, null), http.cluster.commands.get(http.cluster.commands.size() - 1));
         assertEquals("[]", ok(http.signed("GET", "/api/v3/openOrderList", "", http.alice)).toString());
         assertEquals("[]", ok(
             http.signed("GET", "/api/v3/allOrderList", "fromId=11", http.alice)).toString());
@@ -331,7 +331,7 @@ class OrderListRoutesTest
         assertTrue(http.cluster.commands.isEmpty());
         assertEquals("ALL_DONE", ok(http.signed("DELETE", "/api/v3/orderList", request + "0", http.alice))
             .get("listOrderStatus").asText());
-        assertEquals(List.of(new CancelOrderList(ALICE, 1, 10, null)), http.cluster.commands);
+        assertEquals(List.of(new CancelOrderList(ALICE, 1, 10, null, null)), http.cluster.commands);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -257,7 +258,7 @@ public class OrderRoutesTest
         http.signed("DELETE", "/api/v3/order", "symbol=BTCUSDT&origClientOrderId=c1", http.alice);
         assertEquals(
             List.of(
-                new CancelOrder(HttpFixture.ALICE, 1, 42, null),
+                new CancelOrder(HttpFixture.ALICE, 1, 42, null, "x1"),
                 new CancelOrder(HttpFixture.ALICE, 1, OrderState.NONE, "c1")),
             http.cluster.commands);
         assertError(400, -1102, http.signed("DELETE", "/api/v3/order", "symbol=BTCUSDT", http.alice));
@@ -360,7 +361,8 @@ public class OrderRoutesTest
             cumQuantity * 5_000_000, status, CloseReason.NONE,
             Side.SELL, OrderType.LIMIT, TimeInForce.GTC,
             command instanceof NewOrder ? SelfTradePrevention.EXPIRE_TAKER : null,
-            1_700_000_000_001_000_000L, 1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderState.NO_LIST, 0);
+            1_700_000_000_001_000_000L, 1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderState.NO_LIST, 0,
+            OrderExtras.NONE);
         return Outcome.ofOrder(order, fills, 10, 1_700_000_000_002_000_000L, false);
     }
 

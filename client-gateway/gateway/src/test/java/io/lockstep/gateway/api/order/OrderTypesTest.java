@@ -182,7 +182,7 @@ class OrderTypesTest
         "type=STOP_LOSS_LIMIT&timeInForce=GTC&price=1&stopPrice=1|-1102|quantity: required",
         "type=STOP_LOSS_LIMIT&timeInForce=GTC&quantity=1&stopPrice=1|-1102|price: required",
         "type=STOP_LOSS_LIMIT&timeInForce=GTC&quantity=1&price=1|-1102|stopPrice: required",
-        "type=TAKE_PROFIT_LIMIT&timeInForce=GTC&quantity=1&price=1&stopPrice=1&icebergQty=0.1|-1106|icebergQty: only",
+        "type=TAKE_PROFIT_LIMIT&timeInForce=IOC&quantity=1&price=1&stopPrice=1&icebergQty=0.1|-1106|icebergQty: only",
         "type=TAKE_PROFIT_LIMIT&timeInForce=GTC&quantity=1&price=1&stopPrice=1&quoteOrderQty=1|-1106|quoteOrder",
         "type=TAKE_PROFIT_LIMIT&timeInForce=GTC&quantity=1&price=1&stopPrice=0.001|-1013|stopPrice: 0.001 is not",
         "type=LIMIT&timeInForce=GTD&quantity=1&price=1|-1102|goodTillDate: required",

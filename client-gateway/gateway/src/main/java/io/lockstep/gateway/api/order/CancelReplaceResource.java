@@ -1,0 +1,304 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.OrderFilterChecker;
+import io.lockstep.gateway.api.OrderIdentifier;
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.api.RequestRateLimiter;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
+import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectCodeMapper;
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.TimeInForce;
+
+import java.util.concurrent.CompletableFuture;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * The route that cancels an order and places another. It is one atomic command where the exchange can do that and the
+ * key's rule allows it. Otherwise it is two commands, as at Binance.
+ */
+public final class CancelReplaceResource
+{
+    private static final int BAD_REQUEST = 400;
+    private static final int REPLACE_FAILED = -2022;
+
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+    private final OrderParams orderParams;
+    private final RequestRateLimiter meter;
+    private final OrderPreconditions preconditions;
+    private final CancelThenPlaceHandler cancelThenPlace;
+    private final FillLookup fillLookup;
+
+    public CancelReplaceResource(
+        final AsyncClusterClient port,
+        final OrderParams orderParams,
+        final OrderResource orders,
+        final RequestRateLimiter meter)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
+        this.orderParams = orderParams;
+        this.meter = meter;
+        this.preconditions = new OrderPreconditions(cluster);
+        this.cancelThenPlace = new CancelThenPlaceHandler(orders, preconditions);
+        this.fillLookup = new FillLookup(cluster);
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("POST", "/api/v3/order/cancelReplace", Permission.TRADE, this::cancelReplace);
+    }
+
+    /** A parsed cancel-replace request. */
+    record Replacement(
+        OrderResource.Cancellation cancel, NewOrder order, OrderJsonWriter.Detail detail, boolean stopsOnFailure)
+    {
+        Instrument instrument()
+        {
+            return cancel.instrument();
+        }
+
+        OrderIdentifier old()
+        {
+            return cancel.name();
+        }
+
+        ReplaceOrder command()
+        {
+            return new ReplaceOrder(old().orderId(), old().clientOrderId(), order, cancel.cancelId());
+        }
+    }
+
+    private CompletableFuture<Void> cancelReplace(final HttpCall call)
+    {
+        final Params params = call.params();
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final boolean stopsOnFailure =
+            isFirst("cancelReplaceMode", params.mandatory("cancelReplaceMode"), "STOP_ON_FAILURE", "ALLOW_FAILURE");
+        final String limitMode = params.optional("orderRateLimitExceededMode");
+        final boolean isCancelOnly =
+            null != limitMode && isFirst("orderRateLimitExceededMode", limitMode, "CANCEL_ONLY", "DO_NOTHING");
+        final OrderResource.Cancellation cancel = new OrderResource.Cancellation(
+            instrument,
+            OrderParams.orderName(params, "cancelOrderId", "cancelOrigClientOrderId"),
+            OrderParams.changeId(call, "cancelNewClientOrderId"),
+            CancelRestriction.of(params));
+        final NewOrder order = orderParams.newOrder(call, instrument);
+        final boolean isAtomic = stopsOnFailure && !isCancelOnly && !call.hasBinanceRule() && isPlain(order.terms());
+        final Replacement wanted = new Replacement(
+            cancel, order, OrderParams.detail(params, isAtomic ? OrderType.LIMIT : order.terms().orderType()),
+            stopsOnFailure);
+        params.requireAllRead();
+
+        if (isAtomic)
+        {
+            return checkAndReplace(call, wanted);
+        }
+        if (isCancelOnly)
+        {
+            OrderFilterChecker.requireStaticFilters(wanted.order().terms(), wanted.instrument());
+
+            return cancelThenPlace.handle(call, wanted, exceededLimit(call));
+        }
+
+        return stopsOnFailure || call.hasBinanceRule() ? checkThenCancel(call, wanted) :
+            cancelThenPlace.handle(call, wanted, null);
+    }
+
+    private static boolean isFirst(final String name, final String given, final String first, final String second)
+    {
+        if (!first.equals(given) && !second.equals(given))
+        {
+            throw ApiErrors.invalid(name, "must be " + first + " or " + second);
+        }
+
+        return first.equals(given);
+    }
+
+    /** Whether the exchange's replace command can carry the order. */
+    private static boolean isPlain(final OrderRequest order)
+    {
+        return (OrderType.LIMIT == order.orderType() || OrderType.LIMIT_MAKER == order.orderType()) &&
+            TimeInForce.GTD != order.timeInForce() && OrderState.NONE == order.displayQuantity() &&
+            PegPriceType.NONE == order.pegPriceType();
+    }
+
+    /** As at Binance, the old order stays if the new one breaks a filter or an order rate limit. */
+    private CompletableFuture<Void> checkThenCancel(final HttpCall call, final Replacement wanted)
+    {
+        OrderFilterChecker.requireStaticFilters(wanted.order().terms(), wanted.instrument());
+        meter.requireClusterRoom(call.accountId());
+
+        return cancelThenPlace.handle(call, wanted, null);
+    }
+
+    /** Counts the new order. Returns the error of the rate limit that it exceeds, or null. */
+    private ApiException exceededLimit(final HttpCall call)
+    {
+        try
+        {
+            meter.requireClusterRoom(call.accountId());
+            meter.countOrders(call, 1);
+
+            return null;
+        }
+        catch (final ApiException ex)
+        {
+            return ex;
+        }
+    }
+
+    private CompletableFuture<Void> checkAndReplace(final HttpCall call, final Replacement wanted)
+    {
+        return cluster.read(call, (model) -> changesSide(wanted, call.accountIn(model))).thenCompose((changesSide) ->
+        {
+            if (changesSide)
+            {
+                return preconditions.recordReject(call, wanted.command(), RejectCode.INVALID_COMBINATION).thenCompose(
+                    (verdict) -> ClusterFacade.isRejected(verdict) ? rejected(call, wanted, verdict) :
+                    replace(call, wanted));
+            }
+
+            final int instrumentId = wanted.instrument().instrumentId();
+
+            return preconditions
+                .check(call, wanted.command(), instrumentId, wanted.old(), wanted.cancel().restriction())
+                .thenCompose((violation) -> violation.isEmpty() ?
+                    replace(call, wanted) :
+                    completedFuture(violation.get()).thenAccept((error) -> failed(call, error, true)));
+        });
+    }
+
+    /** The cluster's replace command has no side field: the new order inherits the old order's side. */
+    private static boolean changesSide(final Replacement wanted, final AccountView account)
+    {
+        final OrderState old = wanted.old().find(account);
+        return null != old && old.side() != wanted.order().terms().side();
+    }
+
+    private CompletableFuture<Void> replace(final HttpCall call, final Replacement wanted)
+    {
+        return cluster.submit(call, wanted.command()).thenCompose((outcome) ->
+            ClusterFacade.isRejected(outcome) ? rejected(call, wanted, outcome) : replaced(call, wanted, outcome));
+    }
+
+    private CompletableFuture<Void> rejected(final HttpCall call, final Replacement wanted, final Outcome outcome)
+    {
+        if (OrderPreconditions.needsTwoCommands(wanted.command(), outcome) &&
+            OrderFilterChecker.failures(wanted.order().terms(), wanted.instrument(), null).isEmpty())
+        {
+            return cancelThenPlace.handle(call, wanted, null);
+        }
+
+        final boolean isOldOrder = switch (outcome.reject())
+        {
+            case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED -> true;
+            default -> false;
+        };
+        final ClusterCommand cause = isOldOrder ? wanted.command() : wanted.order();
+        return cluster.explain(call, cause, outcome, RejectCodeMapper.Request.COMMAND)
+            .thenAccept((error) -> failed(call, error, isOldOrder));
+    }
+
+    /** A reject leaves the old order unchanged. Binance's format reports which half of the replacement failed. */
+    private static void failed(final HttpCall call, final ApiException error, final boolean isOldOrder)
+    {
+        if (BAD_REQUEST != error.httpStatus() || RejectCode.STALE_REQUEST == error.reject())
+        {
+            throw error;
+        }
+        final JsonWriter json = new JsonWriter().beginObject()
+            .field("code", REPLACE_FAILED)
+            .field("msg", "Order cancel-replace failed.")
+            .name("data").beginObject()
+            .field("cancelResult", isOldOrder ? "FAILURE" : "NOT_ATTEMPTED")
+            .field("newOrderResult", isOldOrder ? "NOT_ATTEMPTED" : "FAILURE");
+        failure(json, "cancelResponse", isOldOrder ? error : null);
+        failure(json, "newOrderResponse", isOldOrder ? null : error);
+        json.endObject();
+        if (null != error.detail())
+        {
+            json.field("detail", error.detail());
+        }
+        if (null != error.reject())
+        {
+            json.field("reject", error.reject().name());
+        }
+        call.reply(BAD_REQUEST, json.endObject());
+    }
+
+    private static void failure(final JsonWriter json, final String name, final ApiException error)
+    {
+        if (null == error)
+        {
+            json.field(name, (String)null);
+        }
+        else
+        {
+            json.name(name).beginObject()
+                .field("code", error.code())
+                .field("msg", error.getMessage())
+                .endObject();
+        }
+    }
+
+    /** The outcome describes the new order. The old one is read from the model, if that is available in time. */
+    private CompletableFuture<Void> replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
+    {
+        final long orderId = outcome.order().orderId();
+        return fillLookup.withFills(call, wanted.detail(), outcome).thenCompose((placed) -> cluster
+            .readOrElse(call, (model) -> OrderView.snapshotOf(call.accountIn(model).replacedBy(orderId)), () -> null)
+            .thenAccept((old) -> call.render(placed.rows(), () -> call.reply(replaced(call, wanted, old, placed)))));
+    }
+
+    private JsonWriter replaced(
+        final HttpCall call, final Replacement wanted, final OrderState old, final FillLookup.Placement placed)
+    {
+        final Outcome outcome = placed.outcome();
+        final JsonWriter json = OrderJsonWriter.duplicate(new JsonWriter().beginObject(), outcome)
+            .field("cancelResult", "SUCCESS")
+            .field("newOrderResult", "SUCCESS")
+            .name("cancelResponse");
+        if (null == old)
+        {
+            json.beginObject().field("symbol", wanted.instrument().compactSymbol());
+            if (OrderState.NONE != wanted.old().orderId())
+            {
+                json.field("orderId", wanted.old().orderId());
+            }
+            json.field("orderListId", -1)
+                .field("origClientOrderId", wanted.old().clientOrderId())
+                .field("clientOrderId", wanted.cancel().cancelId())
+                .field("transactTime", call.time(outcome.clusterTimeNs()))
+                .field("status", "CANCELED")
+                .endObject();
+        }
+        else
+        {
+            OrderJsonWriter.cancelled(call, json, old, outcome, wanted.instrument(), wanted.cancel().cancelId());
+        }
+        json.name("newOrderResponse");
+        OrderJsonWriter.placed(call, json, placed, wanted.instrument(), wanted.detail(), symbols.referenceData());
+        return json.endObject();
+    }
+}

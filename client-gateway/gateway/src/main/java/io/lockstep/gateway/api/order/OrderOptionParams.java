@@ -1,0 +1,123 @@
+package io.lockstep.gateway.api.order;
+
+import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.api.OrderFilterChecker;
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
+import io.lockstep.sbe.common.TimeInForce;
+
+import java.util.Map;
+
+/**
+ * Parses an order's strategy and peg parameters.
+ *
+ * @param prefix of the parameter names of an order in a list; empty for a single order.
+ */
+record OrderOptionParams(String prefix)
+{
+    static final OrderOptionParams SINGLE = new OrderOptionParams("");
+
+    private static final int MIN_STRATEGY_TYPE = 1_000_000;
+    private static final int MAX_PEG_OFFSET = 100;
+    private static final Map<String, PegPriceType> PEGS =
+        Map.of("PRIMARY_PEG", PegPriceType.PRIMARY_PEG, "MARKET_PEG", PegPriceType.MARKET_PEG);
+
+    private String name(final String capitalised)
+    {
+        return prefix.isEmpty() ? Character.toLowerCase(capitalised.charAt(0)) + capitalised.substring(1) :
+            prefix + capitalised;
+    }
+
+    /** The limit price, which a pegged order may omit. */
+    long price(final Params params, final String priceName, final Instrument instrument)
+    {
+        return params.has(name("PegPriceType")) && !params.has(priceName) ? OrderState.NONE :
+            OrderParams.price(params, priceName, instrument);
+    }
+
+    /** Adds the options to an order that has all its other terms. */
+    void addTo(final OrderRequest order, final Params params, final Instrument instrument)
+    {
+        order.strategyId(params.optionalLong(name("StrategyId"), 0, Long.MAX_VALUE, OrderRequest.NULL_VALUE));
+        final String typeName = name("StrategyType");
+        if (params.has(typeName))
+        {
+            final int type = (int)params.optionalLong(typeName, 0, Integer.MAX_VALUE, 0);
+            if (type < MIN_STRATEGY_TYPE)
+            {
+                throw ApiErrors.invalid(
+                    typeName, "must be " + MIN_STRATEGY_TYPE + " to " + Integer.MAX_VALUE + ", not " + type)
+                    .forBinanceKeys(-1134, "strategyType was less than 1000000.");
+            }
+            order.strategyType(type);
+        }
+
+        final String pegName = name("PegPriceType");
+        if (!params.has(pegName))
+        {
+            OrderParams.forbid(params, name("PegOffsetType"), "only with " + pegName);
+            OrderParams.forbid(params, name("PegOffsetValue"), "only with " + pegName);
+            return;
+        }
+
+        final PegPriceType peg =
+            OrderParams.choice(pegName, params.mandatory(pegName), PEGS, -1210, "Invalid pegPriceType.");
+        final int offset = pegOffset(params);
+        requirePeggable(order, peg, pegName);
+        // As at Binance, a price that was sent must pass the filters, though the book sets the price.
+        OrderFilterChecker.requireStaticFilters(order, instrument);
+        order.price(OrderRequest.NULL_VALUE).peg(peg, offset);
+    }
+
+    private int pegOffset(final Params params)
+    {
+        final String typeName = name("PegOffsetType");
+        final String valueName = name("PegOffsetValue");
+        if (params.has(typeName))
+        {
+            OrderParams.choice(
+                typeName, params.mandatory(typeName), Map.of("PRICE_LEVEL", true), -1211, "Invalid pegOffsetType.");
+        }
+        if (params.has(typeName) != params.has(valueName))
+        {
+            throw ApiErrors.badRequest(
+                -1128, "Combination of optional parameters invalid.",
+                typeName + " and " + valueName + ": send both or neither");
+        }
+
+        return (int)params.optionalLong(valueName, 0, MAX_PEG_OFFSET, 0);
+    }
+
+    private static void requirePeggable(final OrderRequest order, final PegPriceType peg, final String pegName)
+    {
+        final OrderType type = order.orderType();
+        if (!OrderParams.hasLimit(type))
+        {
+            throw rejected(
+                "This order type may not use pegged price.", pegName + ": a " + type + " order has no price");
+        }
+        if (OrderType.LIMIT_MAKER == type && PegPriceType.MARKET_PEG == peg)
+        {
+            throw rejected(
+                "This price peg cannot be used with this order type.",
+                pegName + ": LIMIT_MAKER takes PRIMARY_PEG only");
+        }
+        if (OrderType.LIMIT == type && PegPriceType.PRIMARY_PEG == peg &&
+            (TimeInForce.IOC == order.timeInForce() || TimeInForce.FOK == order.timeInForce()))
+        {
+            throw rejected(
+                "Unsupported order combination", pegName + ": PRIMARY_PEG never trades at once, so it takes no " +
+                order.timeInForce());
+        }
+    }
+
+    private static ApiException rejected(final String message, final String detail)
+    {
+        return ApiErrors.badRequest(-2010, message, detail);
+    }
+}
