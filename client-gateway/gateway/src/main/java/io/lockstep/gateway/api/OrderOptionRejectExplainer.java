@@ -18,7 +18,7 @@ import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
 
-/** Explains the rejects of pegged orders, of OPO lists, and by the limits on counts of orders. Stateless. */
+/** Explains the rejects of pegged orders, OPO lists and amendments, and those by count filters. Stateless. */
 final class OrderOptionRejectExplainer
 {
     private static final String LEVEL = " needs the cluster at feature level 6";
@@ -54,8 +54,25 @@ final class OrderOptionRejectExplainer
                 400, -2010, "Order book liquidity is too low for this pegged order.",
                 "pegPriceType: the book has no price level at this peg and offset", reject);
         }
-        if (RejectCode.INVALID_COMBINATION == reject && command instanceof AmendOrder amend && null != model &&
-            isPendingAndPaid(amend, model))
+
+        return command instanceof AmendOrder amend && null != model ? ofAmendment(amend, reject, model) : null;
+    }
+
+    private static ApiException ofAmendment(final AmendOrder amend, final RejectCode reject, final ReadModel model)
+    {
+        final AccountView account = model.account(amend.accountId());
+        final OrderState order =
+            null == account ? null : new OrderIdentifier(amend.orderId(), amend.origClientOrderId()).find(account);
+        if (RejectCode.AMEND_NOT_SMALLER == reject && null != order && order.quantity() == amend.quantity())
+        {
+            return RejectCodeMapper.errorOf(reject, RejectCodeMapper.Request.COMMAND, "newQty: is the order's quantity")
+                .forBinanceKeys(-2038, "The requested action would change no state; rejecting");
+        }
+
+        final OrderListView list =
+            null == order ? null : model.orderLists().find(amend.accountId(), order.orderListId());
+        if (RejectCode.INVALID_COMBINATION == reject && null != list && OrderStatus.PENDING_NEW == order.status() &&
+            isPaid(list.contingencyType()))
         {
             return new ApiException(
                 400, -2038, "Order amend (pending OPO order) is not supported.",
@@ -92,16 +109,5 @@ final class OrderOptionRejectExplainer
             null == command.newOrder() ? List.of() : List.of(command.newOrder());
 
         return orders.stream().anyMatch((order) -> PegPriceType.NONE != order.terms().pegPriceType());
-    }
-
-    private static boolean isPendingAndPaid(final AmendOrder amend, final ReadModel model)
-    {
-        final AccountView account = model.account(amend.accountId());
-        final OrderState order =
-            null == account ? null : new OrderIdentifier(amend.orderId(), amend.origClientOrderId()).find(account);
-        final OrderListView list =
-            null == order ? null : model.orderLists().find(amend.accountId(), order.orderListId());
-
-        return null != list && OrderStatus.PENDING_NEW == order.status() && isPaid(list.contingencyType());
     }
 }

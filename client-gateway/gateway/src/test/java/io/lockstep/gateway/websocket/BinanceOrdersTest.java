@@ -299,7 +299,8 @@ class BinanceOrdersTest
         final SocketClient stream = stream(ALICES_BOT);
         final String stop = id(order(ALICES_BOT, STOP + "price=39000&quantity=2"));
         assertHas("qty=1 stopPrice=40000", amend(ALICES_BOT, stop, "1").get("amendedOrder"));
-        assertHas("code=-2038", send(ALICES_BOT, "PUT order/amend/keepPriority", "newQty=1&orderId=" + stop, 400));
+        assertTrue(send(ALICES_BOT, "PUT order/amend/keepPriority", "newQty=1&orderId=" + stop, 400).get("msg").asText()
+            .contains("would change no state"));
 
         final JsonNode pair = list(ALICES_BOT, "oco", OCO).get("orders");
         final JsonNode amended = amend(ALICES_BOT, id(pair.get(0)), "1&newClientOrderId=renamed");
