@@ -305,7 +305,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
         {
             return "the read model has stopped: " + feed.fault();
         }
-        if (!answers.isProbed() || !feed.hasCaughtUp())
+        if (!answers.isProbed() || !feed.isObserved())
         {
             return "the read model is catching up";
         }

@@ -22,7 +22,7 @@ final class ModelUpdater implements EventHandler
 
     private final ReadModel model = new ReadModel();
     private ModelObserver observer = ModelObserver.NONE;
-    private boolean isObserved;
+    private volatile boolean isObserved;
     private EventFeed feed;
     /** The stream position and the chain hash before the last event. */
     private long before;
@@ -200,9 +200,9 @@ final class ModelUpdater implements EventHandler
     {
         if (!isObserved)
         {
-            isObserved = true;
             observer.onReady(model, nowNs);
             model.listen(observer);
+            isObserved = true;
         }
         observer.onCycle(nowNs);
     }
@@ -244,6 +244,12 @@ final class ModelUpdater implements EventHandler
     long heapBytes()
     {
         return heapBytes;
+    }
+
+    /** Whether the model has caught up, and the observer has begun to follow it. */
+    boolean isObserved()
+    {
+        return isObserved;
     }
 
     long versionGaps()

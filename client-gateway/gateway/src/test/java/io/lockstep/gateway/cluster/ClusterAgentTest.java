@@ -386,6 +386,23 @@ class ClusterAgentTest extends AgentFixture
         assertEquals(640, only().logPosition());
     }
 
+    /** The streams disconnect their subscribers when they open, so a client that waited for readiness must be later. */
+    @Test
+    void shouldBeReadyOnlyAfterTheObserver()
+    {
+        final List<String> states = new ArrayList<>();
+        agent.observe(new ModelObserver()
+        {
+            @Override
+            public void onReady(final ReadModel model, final long readyNs)
+            {
+                states.add(String.valueOf(agent.status().notReady()));
+            }
+        });
+        ready();
+        assertEquals(List.of("the read model is catching up"), states);
+    }
+
     @Test
     void shouldAnswerNoReadAfterAnUnknownEvent()
     {

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,6 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * A client follows book and account during random trading, two leader kills and a gateway restart. {@code
@@ -53,6 +54,18 @@ class StreamsThroughFailuresTest
         for (int i = 0; i < commands; i++)
         {
             trader.step();
+        }
+    }
+
+    @Test
+    void shouldTellSubscribersThatTheGatewayStops()
+    {
+        try (SocketClient client = new SocketClient(exchange.listeningPort(), "/stream?streams=btcusdt@trade"))
+        {
+            client.ask("{\"method\":\"LIST_SUBSCRIPTIONS\"}");
+            exchange.stopListening();
+            assertEquals("1001 the gateway is stopping", client.closing.join());
+            assertTrue(client.next().startsWith("{\"stream\":\"!serverShutdown\","));
         }
     }
 
