@@ -11,6 +11,7 @@ import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
@@ -293,6 +294,27 @@ class DeduplicatorTest
         }
     }
 
+    @Test
+    void shouldTellCommandsApartByTheirOptions()
+    {
+        final byte[] order = sell("x");
+        assertEquals("NEW #1", send(withStrategyType(1_000_000, order)));
+
+        assertEquals("copy NEW #1 duplicate", sendCopy(withStrategyType(1_000_000, order)));
+        assertEquals("DUPLICATE_CLIENT_ORDER_ID", send(withStrategyType(1_000_001, order)));
+    }
+
+    @Test
+    void shouldRejectOptionsAroundACommandThatHasNone()
+    {
+        deposit();
+
+        assertEquals("MALFORMED_MESSAGE", send(withStrategyType(1_000_000, withdraw("w"))));
+        assertEquals("MALFORMED_MESSAGE", send(withStrategyType(1_000_000, keyed(1, sell("x")))));
+        assertEquals("MALFORMED_MESSAGE", send(withStrategyType(1_000_000, withStrategyType(0, sell("x")))));
+        assertEquals("MALFORMED_MESSAGE", send(withStrategyType(1_000_000, new byte[0])));
+    }
+
     /** Every kind of command, with copies of recent ones in between. The copies must leave no trace. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
@@ -493,6 +515,16 @@ class DeduplicatorTest
             .correlationId(++correlationId).accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue())
             .quantity(quantity).requestTimeNs(nowNs()).instrumentId(1).origClientOrderId(id);
         return bytes(HEADER + AmendOrderQuantityEncoder.BLOCK_LENGTH);
+    }
+
+    private byte[] withStrategyType(final int strategyType, final byte[] command)
+    {
+        final int length = HEADER + OrderOptionsEncoder.BLOCK_LENGTH;
+        service.buffer.setMemory(0, length, (byte)0);
+        new OrderOptionsEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++correlationId).first().strategyType(strategyType);
+        service.buffer.putBytes(length, command);
+        return bytes(length + command.length);
     }
 
     private byte[] reject(final long key)

@@ -15,6 +15,7 @@ import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
 import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
+import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
@@ -28,6 +29,7 @@ import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
@@ -149,6 +151,26 @@ class ExchangeCommandsTest
         list.second().side(Side.SELL).orderType(OrderType.STOP_LOSS_LIMIT).timeInForce(TimeInForce.FOK).price(7)
             .quantity(5).stopPrice(8).clientOrderId("loss");
         return list;
+    }
+
+    @Test
+    void shouldPutOptionsInAnEnvelope()
+    {
+        final OrderListRequest list = list();
+        list.second().strategyId(42).strategyType(1_000_000).peg(PegPriceType.MARKET_PEG, 3);
+
+        final long correlationId = client.newOrderList(list);
+
+        final OrderOptionsDecoder options = new OrderOptionsDecoder().wrapAndApplyHeader(sent(), 0, header);
+        assertEquals(correlationId, options.correlationId());
+        assertEquals(PegPriceType.NONE, options.first().pegPriceType());
+        assertEquals(42, options.second().strategyId());
+        assertEquals(1_000_000, options.second().strategyType());
+        assertEquals(PegPriceType.MARKET_PEG, options.second().pegPriceType());
+        assertEquals(3, options.second().pegOffset());
+        assertEquals("", options.cancelClientOrderId());
+        assertEquals("list", new NewOrderListDecoder().wrapAndApplyHeader(sent(), options.limit(), header)
+            .clientListId());
     }
 
     @Test

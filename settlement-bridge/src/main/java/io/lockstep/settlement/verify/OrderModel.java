@@ -26,7 +26,9 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -51,8 +53,11 @@ final class OrderModel
     private ContingencyType listType;
     private long peggedOrderId;
 
-    /** The prices of the current command's trades. Each of them may trigger a stop. */
-    private Set<Long> tradePrices = new HashSet<>();
+    /**
+     * The prices that may still trigger a stop, by instrument: of the current command's trades, and of auctions after
+     * which trading has not resumed.
+     */
+    private final Map<Integer, Set<Long>> tradePrices = new HashMap<>();
 
     /** A stop market buy whose hold is right only if the next event shows it to be a trailing stop; or 0. */
     private long unexplainedOrderId;
@@ -170,10 +175,7 @@ final class OrderModel
     void endCommand()
     {
         requireHoldExplained();
-        if (!tradePrices.isEmpty())
-        {
-            tradePrices = new HashSet<>();
-        }
+        tradePrices.keySet().removeIf(reference::isTrading);
     }
 
     private void requireHoldExplained()
@@ -345,7 +347,8 @@ final class OrderModel
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
         final long lastPrice = order.lastPrice();
         triggers.require(OrderStatus.PENDING_TRIGGER == state.status && state.stopPrice == order.stopPrice() &&
-            null != instrument && (instrument.lastPrice == lastPrice || tradePrices.contains(lastPrice)) &&
+            null != instrument && (instrument.lastPrice == lastPrice ||
+                tradePrices.getOrDefault(order.instrumentId(), Set.of()).contains(lastPrice)) &&
             (0 != state.trailingDelta ||
                 (state.isRising() ? lastPrice >= state.stopPrice : lastPrice <= state.stopPrice)),
             () -> "order " + orderId + ", " + state.status + " for " + state.stopPrice + ", was triggered at " +
@@ -519,7 +522,7 @@ final class OrderModel
 
     void filled(final EventView event, final TradeDecoder trade, final long paid)
     {
-        tradePrices.add(trade.price());
+        tradePrices.computeIfAbsent(trade.instrumentId(), (any) -> new HashSet<>()).add(trade.price());
         final OrderState buyer = orders.get(trade.buyerOrderId());
         for (int i = 1; null != buyer && i <= buyer.paidOrderCount; i++)
         {

@@ -79,6 +79,12 @@ final class ReferenceDataModel
             () -> "instrument " + instrumentId + " was created twice");
     }
 
+    boolean isTrading(final int instrumentId)
+    {
+        final InstrumentState state = instrument(instrumentId);
+        return null != state && InstrumentStatus.TRADING == state.status;
+    }
+
     void instrumentStatus(final InstrumentStatusChangedDecoder change)
     {
         final int instrumentId = change.instrumentId();

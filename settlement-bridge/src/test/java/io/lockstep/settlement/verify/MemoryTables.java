@@ -52,7 +52,7 @@ final class MemoryTables implements StoreCheck.RowSource
         if (Table.ORDERS_BY_CLIENT_ID == row.table())
         {
             // The mapper leaves it to the store to keep the newest.
-            rows.removeIf((older) -> Stream.of("client_order_id", "user_id")
+            rows.removeIf((older) -> Stream.of("client_order_id", "user_id", "instrument_id")
                 .allMatch((column) -> older.get(column).equals(cells.get(column))));
         }
         rows.add(cells);
