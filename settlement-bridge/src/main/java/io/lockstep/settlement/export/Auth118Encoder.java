@@ -10,6 +10,7 @@ import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -75,7 +76,8 @@ final class Auth118Encoder implements OrderRecordEncoder
         price(prices, "LmtPric", order.view().price());
         price(prices, "StopPric", order.view().stopPrice());
         price(prices, "AddtlLmtPric", NONE);
-        price(prices, "PggdPric", NONE);
+        final boolean isPegged = PegPriceType.NONE != order.view().extras().pegPriceType();
+        price(prices, "PggdPric", isPegged ? order.view().price() : NONE);
         instructions(data.putObject("InstrData"), order);
         if (null != fill)
         {

@@ -6,7 +6,7 @@ enum OrderEvent
     ACCEPTED("NEWO", "NEWO"),
     ACTIVATED("TRIG", "TRIG"),
     AMENDED("CHME", "REME"),
-    /** Reduced by self-trade prevention. */
+    /** Reduced by self-trade prevention, or set to the quantity that the working order of an OPO received. */
     DECREMENTED("CHMO", "REMA"),
     REPLACED("REME", "REME"),
     PARTLY_FILLED("PARF", "PARF"),

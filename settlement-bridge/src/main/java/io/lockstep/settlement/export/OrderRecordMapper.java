@@ -11,6 +11,7 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
@@ -38,6 +39,8 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
     private int recordInEvent;
     /** The order that the current event has opened, or null. */
     private OrderView opened;
+    /** Whether the current event places a pending order with another quantity, as an OPO does. */
+    private boolean isResized;
 
     OrderRecordMapper(final Function<MarketFormatter, OrderRecordEncoder> encoderFactory)
     {
@@ -53,6 +56,7 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
         opened = null;
         markets.learn(event);
         trackPriority();
+        isResized = OrderAcceptedDecoder.TEMPLATE_ID == event.templateId() && isResizedBy(event.accepted());
         EventDispatcher.dispatch(event, projection);
         if (CommandRejectedDecoder.TEMPLATE_ID == event.templateId())
         {
@@ -62,6 +66,12 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
                 target.accept(line);
             }
         }
+    }
+
+    private boolean isResizedBy(final OrderAcceptedDecoder accepted)
+    {
+        final OrderView pending = projection.order(accepted.orderId());
+        return null != pending && pending.quantity() != accepted.quantity();
     }
 
     /** Runs before the projection applies the event, because it needs the previous displayed quantity. */
@@ -118,8 +128,9 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
         final ExportedOrder order = export(view);
         final OrderEvent type = switch (change)
         {
-            // A pending stop that is placed stays inactive, so it gets no record until it is triggered.
-            case ACCEPTED -> view == opened ? OrderEvent.ACCEPTED : order.isActivated() ? OrderEvent.ACTIVATED : null;
+            // A pending stop that is placed stays inactive, so it gets a record only for a new quantity.
+            case ACCEPTED -> view == opened ? OrderEvent.ACCEPTED : order.isActivated() ? OrderEvent.ACTIVATED :
+                isResized ? OrderEvent.DECREMENTED : null;
             case TRIGGERED -> OrderEvent.ACTIVATED;
             case AMENDED -> OrderEvent.AMENDED;
             case DECREMENTED -> OrderEvent.DECREMENTED;

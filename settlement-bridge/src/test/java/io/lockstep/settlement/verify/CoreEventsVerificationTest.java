@@ -31,7 +31,7 @@ class CoreEventsVerificationTest
 
     private static List<SettlementEvent> events(final RandomExchange exchange)
     {
-        final EventStreamFixture stream = 
+        final EventStreamFixture stream =
             new EventStreamFixture(new EventView().wrap(exchange.event(1), 0).genesis().chainId());
         for (long eventSeq = 1; eventSeq <= exchange.eventCount(); eventSeq++)
         {
