@@ -72,6 +72,11 @@ final class AccountClient
         return accountId;
     }
 
+    boolean hasBinanceRule()
+    {
+        return hasBinanceRule;
+    }
+
     String newId()
     {
         return OrderTerms.ID_PREFIX + ++lastId;

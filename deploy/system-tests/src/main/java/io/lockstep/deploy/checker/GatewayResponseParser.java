@@ -2,8 +2,10 @@ package io.lockstep.deploy.checker;
 
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.sbe.common.OrderStatus;
+
 import java.math.BigDecimal;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -87,7 +89,8 @@ final class GatewayResponseParser
         final List<OrderSnapshot> facts = orders.stream().map((order) -> new OrderSnapshot(
             number(order.get("orderId")), status(order.get("status")), number(order.get("price")),
             number(order.getOrDefault("origQty", order.get("qty"))), number(order.get("executedQty")),
-            number(order.getOrDefault("cummulativeQuoteQty", order.get("cumulativeQuoteQty"))))).toList();
+            number(order.getOrDefault("cummulativeQuoteQty", order.get("cumulativeQuoteQty")))))
+            .sorted(Comparator.comparingLong(OrderSnapshot::orderId)).toList();
         final Map<String, Object> first = orders.isEmpty() ? Map.of() : orders.get(0);
         final Object time = json.getOrDefault("transactTime", first.get("transactTime"));
         final List<Fill> fills = !json.containsKey("fills") ? null : list(json.get("fills")).stream().map((fill) ->

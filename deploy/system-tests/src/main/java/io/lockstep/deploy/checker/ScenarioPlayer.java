@@ -179,6 +179,12 @@ final class ScenarioPlayer
             // reject the client's later orders over SBE.
             trader.prefer(Protocol.SBE);
         }
+        if (trader.hasBinanceRule() && (RequestKind.REPLACE == kind || RequestKind.AMEND == kind))
+        {
+            // For such a key the gateway replaces with two commands and renames with every amendment. Those effects are
+            // checked as CANCEL_THEN_PLACE and AMEND_AND_RENAME.
+            trader.prefer(Protocol.SBE);
+        }
         final int market = markets.shared();
         final Side side = side();
         final String id = trader.newId();
