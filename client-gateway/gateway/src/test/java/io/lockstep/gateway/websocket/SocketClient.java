@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 /** A WebSocket client on a real socket, which queues received messages for the test. */
-final class SocketClient implements WebSocket.Listener, AutoCloseable
+public final class SocketClient implements WebSocket.Listener, AutoCloseable
 {
     private static final long PATIENCE_SECONDS = 10;
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -24,13 +24,13 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable
     private final StringBuilder message = new StringBuilder();
     private final WebSocket socket;
 
-    SocketClient(final int port, final String path)
+    public SocketClient(final int port, final String path)
     {
         socket = CLIENT.newWebSocketBuilder()
             .buildAsync(URI.create("ws://127.0.0.1:" + port + path), this).join();
     }
 
-    void send(final String text)
+    public void send(final String text)
     {
         socket.sendText(text, true).join();
     }
@@ -51,7 +51,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable
         }
     }
 
-    String next()
+    public String next()
     {
         try
         {
