@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
@@ -21,7 +23,8 @@ class GoldenRunTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "4 | events 9632, chain 86ae47da60c40e0a, state 6efa2762cdf49489",
-        "5 | events 9092, chain 1c1b3efee201a65, state c73f0c96ae27a11f"})
+        "5 | events 9092, chain 1c1b3efee201a65, state c73f0c96ae27a11f",
+        "6 | events 9315, chain 81dd925af61ad88f, state 6a7dbe21da7288db"})
     void shouldComeToTheSameStateAndEventsEverywhere(final int featureLevel, final String expected)
     {
         final ConnectedSession session =
@@ -30,7 +33,9 @@ class GoldenRunTest
         final CommandWire wire = new CommandWire();
         wire.featureLevel = featureLevel;
         long logPosition = 0;
-        for (final Command command : OracleRun.commands(1, COMMANDS))
+        final List<Command> commands =
+            featureLevel < 6 ? OracleRun.commands(1, COMMANDS) : OracleRun.commands(1, COMMANDS, featureLevel);
+        for (final Command command : commands)
         {
             final byte[] message = new byte[command.sendTo(wire)];
             wire.buffer.getBytes(0, message);
