@@ -40,6 +40,10 @@ public final class ClusterFacade
             .thenCompose((outcome) ->
             {
                 call.chargeFills(outcome.fills().size());
+                if (outcome.isDuplicate() || outcome.isReplay())
+                {
+                    call.markDuplicate();
+                }
                 // Releases accepted and dropped the tags, so a cluster that cannot keep them must not fail the request.
                 final ClusterCommand untagged =
                     RejectCode.UNKNOWN_MESSAGE == outcome.reject() ? command.untagged() : null;

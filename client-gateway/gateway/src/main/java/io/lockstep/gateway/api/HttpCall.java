@@ -70,6 +70,7 @@ public final class HttpCall
     private QueryTimeLimiter readTimeLimits;
     /** Null unless the request places orders. */
     private FillRateLimiter fillLimits;
+    private volatile boolean isDuplicate;
     private int reservedRows;
 
     /** The JSON format of an error. */
@@ -189,6 +190,17 @@ public final class HttpCall
     void limitFills(final FillRateLimiter limits)
     {
         fillLimits = limits;
+    }
+
+    void markDuplicate()
+    {
+        isDuplicate = true;
+    }
+
+    /** Whether the cluster had already applied a command of this request. */
+    boolean isDuplicate()
+    {
+        return isDuplicate;
     }
 
     void chargeFills(final int fills)

@@ -87,13 +87,13 @@ public final class RequestRateLimiter
                 reportWeight(call, addressLimits.add(call.address(), excess));
             }
         }
-        else if (OK == httpStatus && bytes > EMPTY_LIST.length() && isFreeIfApplied(call))
+        else if (OK == httpStatus && bytes > EMPTY_LIST.length() && !call.isDuplicate() && isFreeIfApplied(call))
         {
             reportWeight(call, addressLimits.add(call.address(), -1));
         }
     }
 
-    /** The order rate bounds these requests, except for a mass cancel that finds nothing. */
+    /** The order rate bounds these requests, except for a duplicate and a mass cancel that finds nothing. */
     private static boolean isFreeIfApplied(final HttpCall call)
     {
         return call.hasBinanceRule() && ("POST".equals(call.method()) ? NEW_ORDERS.containsKey(call.path()) :

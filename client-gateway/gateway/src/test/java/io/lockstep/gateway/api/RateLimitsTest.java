@@ -2,11 +2,13 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.api.order.OrderBatchTest;
 import io.lockstep.gateway.api.order.OrderRoutesTest;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.AfterEach;
@@ -189,5 +191,12 @@ class RateLimitsTest
         assertEquals("1", header(signed("POST", "/api/v3/order", ORDER), weight));
         assertEquals("2", header(signed("POST", "/api/v3/order", "symbol=NONE"), weight));
         assertEquals("3", header(signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT"), weight));
+
+        http.cluster.answer = (command) -> new Outcome(Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 1,
+            OrderRoutesTest.applied(command, OrderStatus.CANCELED, 0, List.of()).order(), List.of(), 0, 0, true, 0, 0,
+            0, true, null);
+        final HttpResponse<String> copy = signed("DELETE", "/api/v3/order", "symbol=BTCUSDT&orderId=42");
+        assertEquals(200, copy.statusCode(), copy.body());
+        assertEquals("4", header(copy, weight));
     }
 }
