@@ -186,6 +186,12 @@ public final class HistoryPager
         askOrElse(call, withoutStore, () -> reader.accept(page.complete(older, instrumentId, chainId, lastTradeId)));
     }
 
+    /** Whether a store is configured, reachable or not. */
+    public boolean hasStore()
+    {
+        return null != older;
+    }
+
     private static Dropped droppedFrom(final HistoryPage<?> page, final ReadModel model)
     {
         return new Dropped(model.chainId(), page.lastDroppedEventSeq(), page.lastDroppedNs());

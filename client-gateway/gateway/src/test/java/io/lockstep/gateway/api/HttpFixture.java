@@ -48,6 +48,8 @@ public final class HttpFixture implements AutoCloseable
     public static final long BOB = 1002;
     public static final int MAX_CONNECTIONS = 128;
     private static final int MAX_BODY_BYTES = 16 * 1024;
+    private static final WebSocketLimits DEFAULT_LIMITS =
+        new WebSocketLimits(MAX_CONNECTIONS, 1_024, 1_000, MAX_BODY_BYTES, 1 << 22);
     private static final HttpClient CLIENT = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
     public final FakeCluster cluster = new FakeCluster();
@@ -60,7 +62,7 @@ public final class HttpFixture implements AutoCloseable
     public final ApiRequestFilter gate;
     private final WebSocketAcceptor webSockets;
     public volatile long clockAheadMs;
-    /** The CQL store's content; null if there is no store. */
+    /** The CQL store's content; null while it is unreachable. */
     public volatile HistoryStore store;
     private final HistoryStore older = (HistoryStore)Proxy.newProxyInstance(
         HistoryStore.class.getClassLoader(), new Class<?>[]{HistoryStore.class}, (proxy, method, args) ->
@@ -73,7 +75,7 @@ public final class HttpFixture implements AutoCloseable
 
     public HttpFixture(final Path directory) throws IOException
     {
-        this(directory, new WebSocketLimits(MAX_CONNECTIONS, 1_024, 1_000, MAX_BODY_BYTES, 1 << 22));
+        this(directory, DEFAULT_LIMITS);
     }
 
     public HttpFixture(final Path directory, final WebSocketLimits limits) throws IOException
@@ -83,6 +85,19 @@ public final class HttpFixture implements AutoCloseable
 
     public HttpFixture(
         final Path directory, final WebSocketLimits limits, final RateLimits rateLimits) throws IOException
+    {
+        this(directory, limits, rateLimits, true);
+    }
+
+    /** A gateway that has no store configured. */
+    public static HttpFixture withoutStore(final Path directory) throws IOException
+    {
+        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, false);
+    }
+
+    private HttpFixture(
+        final Path directory, final WebSocketLimits limits, final RateLimits rateLimits, final boolean hasStore)
+        throws IOException
     {
         final Path file = directory.resolve("api.keys");
         final StringBuilder lines = new StringBuilder();
@@ -96,8 +111,8 @@ public final class HttpFixture implements AutoCloseable
         final LongSupplier epochMicros = () -> (System.currentTimeMillis() + clockAheadMs) * 1_000;
         final ListenKeyRegistry listenKeys = new ListenKeyRegistry(() -> System.currentTimeMillis() + listenKeyAgeMs);
         gate = GatewayRoutes.create(
-            cluster, keys, Runnable::run, listenKeys, rateLimits, new HistoryPager(older, Runnable::run),
-            "XTST", epochMicros);
+            cluster, keys, Runnable::run, listenKeys, rateLimits,
+            new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros);
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

@@ -84,7 +84,7 @@ public final class CandleResource
                 return;
             }
             // Libraries ask from time 0 to learn where the history begins. Without a store it begins in memory.
-            final List<Candle> oldestKept = 0 == times.startNs() ?
+            final List<Candle> oldestKept = 0 == times.startNs() && !history.hasStore() ?
                 candles.oldest(interval, offsetMs, page.keptFromMs(), endMs, limit).candles() : List.of();
             history.candles(
                 call, model, instrument.instrumentId(), page.evicted(), (all) -> call.replyList(all, writer), (store) ->

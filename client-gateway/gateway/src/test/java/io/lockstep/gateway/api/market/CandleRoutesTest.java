@@ -122,8 +122,10 @@ class CandleRoutesTest
     }
 
     @Test
-    void shouldRefuseCandlesThatAreNoLongerKept()
+    void shouldRefuseCandlesThatAreNoLongerKept() throws IOException
     {
+        http.close();
+        http = HttpFixture.withoutStore(directory);
         for (int second = 0; second <= 2_001; second++)
         {
             trade(MIDNIGHT_MS + second * 1_000L, 5_000_000, Side.BUY);
@@ -133,6 +135,7 @@ class CandleRoutesTest
         assertError(400, -1127, old);
         assertTrue(old.body().contains("begin at " + (MIDNIGHT_MS + 250_000)), old.body());
         assertEquals(1_000, openTimes("interval=1s&limit=1000").size());
+        assertEquals(List.of(250_000L), openTimes("interval=1s&limit=1&startTime=0"));
         assertEquals(List.of(250_000L), openTimes("interval=1s&limit=1&startTime=" + (MIDNIGHT_MS + 250_000)));
     }
 
@@ -150,7 +153,7 @@ class CandleRoutesTest
             trade(MIDNIGHT_MS + i * 2_000L, 5_000_000 + i % 7, 0 == i % 3 ? Side.BUY : Side.SELL);
             expected = 1_000 == i ? queries.stream().map((query) -> http.get(path + query).body()).toList() : expected;
         }
-        assertEquals(List.of(499_000L), openTimes("interval=1s&startTime=0&limit=1"));
+        assertError(400, -1127, http.get(path + "startTime=0&limit=1"));
 
         http.store = http.everything();
         assertEquals(expected, queries.stream().map((query) -> http.get(path + query).body()).toList());
