@@ -226,7 +226,8 @@ class BinanceOrdersTest
                 order(key, "side=BUY&type=STOP_LOSS&stopPrice=60000&quantity=1")))
             {
                 final long timeMs = nextTimeMs();
-                final String query = REPLACE + id(old) + '&' + replacement;
+                final String mode = ALICE == key ? REPLACE.replace("STOP_ON", "ALLOW") : REPLACE;
+                final String query = mode + id(old) + '&' + replacement;
                 final JsonNode first = send(key, "POST order/cancelReplace", query, 200, timeMs);
                 final JsonNode copy = send(key, "POST order/cancelReplace", query, 200, timeMs);
 
@@ -237,6 +238,16 @@ class BinanceOrdersTest
                     query(key, id(first.get("newOrderResponse"))));
             }
         }
+    }
+
+    @Test
+    void shouldKeepTheListOfAReleasedKeyWhoseReplacementFails()
+    {
+        final String leg = id(list(ALICE, "oco", OCO).at("/orders/0"));
+        final String unaffordable = REPLACE + leg + '&' + SELL + "price=70000&quantity=9000";
+
+        assertHas("code=-2022", send(ALICE, "POST order/cancelReplace", unaffordable, 400));
+        assertEquals(2, send(ALICE, "GET openOrders", "", 200).size());
     }
 
     @Test

@@ -33,13 +33,14 @@ import java.util.concurrent.CompletableFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * The route that cancels an order and places another. It is one atomic command where the exchange can do that and the
- * key's rule allows it. Otherwise it is two commands, as at Binance.
+ * The route that cancels an order and places another. Binance does that in two steps. Keys without its rule were
+ * promised both or neither with STOP_ON_FAILURE, so they get one atomic command, which cannot carry every order.
  */
 public final class CancelReplaceResource
 {
     private static final int BAD_REQUEST = 400;
     private static final int REPLACE_FAILED = -2022;
+    private static final int UNSUPPORTED_COMBINATION = -1014;
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
@@ -104,7 +105,11 @@ public final class CancelReplaceResource
             OrderParams.changeId(call, "cancelNewClientOrderId"),
             CancelRestriction.of(params));
         final NewOrder order = orderParams.newOrder(call, instrument);
-        final boolean isAtomic = stopsOnFailure && !isCancelOnly && !call.hasBinanceRule() && isPlain(order.terms());
+        final boolean isAtomic = stopsOnFailure && !isCancelOnly && !call.hasBinanceRule();
+        if (isAtomic)
+        {
+            requirePlain(order.terms());
+        }
         final Replacement wanted = new Replacement(
             cancel, order, OrderParams.detail(params, isAtomic ? OrderType.LIMIT : order.terms().orderType()),
             stopsOnFailure);
@@ -121,8 +126,7 @@ public final class CancelReplaceResource
             return cancelThenPlace.handle(call, wanted, exceededLimit(call));
         }
 
-        return stopsOnFailure || call.hasBinanceRule() ? checkThenCancel(call, wanted) :
-            cancelThenPlace.handle(call, wanted, null);
+        return call.hasBinanceRule() ? checkThenCancel(call, wanted) : cancelThenPlace.handle(call, wanted, null);
     }
 
     private static boolean isFirst(final String name, final String given, final String first, final String second)
@@ -135,12 +139,31 @@ public final class CancelReplaceResource
         return first.equals(given);
     }
 
-    /** Whether the exchange's replace command can carry the order. */
-    private static boolean isPlain(final OrderRequest order)
+    /** Rejects an order that the exchange's replace command cannot carry. */
+    private static void requirePlain(final OrderRequest order)
     {
-        return (OrderType.LIMIT == order.orderType() || OrderType.LIMIT_MAKER == order.orderType()) &&
-            TimeInForce.GTD != order.timeInForce() && OrderState.NONE == order.displayQuantity() &&
-            PegPriceType.NONE == order.pegPriceType();
+        if (OrderType.LIMIT != order.orderType() && OrderType.LIMIT_MAKER != order.orderType())
+        {
+            throw unsupported("type: a replacement is LIMIT or LIMIT_MAKER");
+        }
+        if (TimeInForce.GTD == order.timeInForce())
+        {
+            throw unsupported("timeInForce: a replacement is GTC, IOC or FOK");
+        }
+        if (OrderState.NONE != order.displayQuantity())
+        {
+            throw unsupported("icebergQty: a replacement shows all of its quantity");
+        }
+        if (PegPriceType.NONE != order.pegPriceType())
+        {
+            throw unsupported("pegPriceType: a replacement has a price of its own");
+        }
+    }
+
+    private static ApiException unsupported(final String rule)
+    {
+        return ApiErrors.badRequest(UNSUPPORTED_COMBINATION, "Unsupported order combination.",
+            rule + ", unless cancelReplaceMode is ALLOW_FAILURE or the key has Binance's rule");
     }
 
     /** As at Binance, the old order stays if the new one breaks a filter or an order rate limit. */
@@ -174,9 +197,11 @@ public final class CancelReplaceResource
         {
             if (changesSide)
             {
-                return preconditions.recordReject(call, wanted.command(), RejectCode.INVALID_COMBINATION).thenCompose(
-                    (verdict) -> ClusterFacade.isRejected(verdict) ? rejected(call, wanted, verdict) :
-                    replace(call, wanted));
+                final ApiException error =
+                    unsupported("side: a replacement is on the side of the order that it replaces");
+
+                return preconditions.rejectUnlessApplied(call, wanted.command(), error)
+                    .thenCompose((ignored) -> replace(call, wanted));
             }
 
             final int instrumentId = wanted.instrument().instrumentId();
@@ -204,12 +229,6 @@ public final class CancelReplaceResource
 
     private CompletableFuture<Void> rejected(final HttpCall call, final Replacement wanted, final Outcome outcome)
     {
-        if (OrderPreconditions.needsTwoCommands(wanted.command(), outcome) &&
-            OrderFilterChecker.failures(wanted.order().terms(), wanted.instrument(), null).isEmpty())
-        {
-            return cancelThenPlace.handle(call, wanted, null);
-        }
-
         final boolean isOldOrder = switch (outcome.reject())
         {
             case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED -> true;

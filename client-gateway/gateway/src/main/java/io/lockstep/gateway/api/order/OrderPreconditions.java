@@ -7,7 +7,6 @@ import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.RejectRequest;
-import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
@@ -44,23 +43,13 @@ public final class OrderPreconditions
         final RejectCode code =
             command instanceof NewOrder ? RejectCode.DUPLICATE_CLIENT_ORDER_ID : RejectCode.UNKNOWN_ORDER;
 
-        return recordReject(call, command, code).thenApply((verdict) ->
-            ClusterFacade.isRejected(verdict) && !needsTwoCommands(command, verdict));
+        return recordReject(call, command, code).thenApply(ClusterFacade::isRejected);
     }
 
     /** Returns the verdict that stands: this reject, or the verdict of an earlier copy. */
     CompletableFuture<Outcome> recordReject(final HttpCall call, final ClusterCommand command, final RejectCode code)
     {
         return cluster.submit(call, new RejectRequest(call.accountId(), call.requestKey(command), code));
-    }
-
-    /**
-     * Whether the old order cannot be replaced atomically. Every copy of the request gets this verdict, and goes on
-     * with a cancel and a new order.
-     */
-    static boolean needsTwoCommands(final ClusterCommand command, final Outcome verdict)
-    {
-        return command instanceof ReplaceOrder && RejectCode.INVALID_COMBINATION == verdict.reject();
     }
 
     /**
