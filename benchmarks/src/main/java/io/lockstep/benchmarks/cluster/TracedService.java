@@ -11,6 +11,7 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.service.DeferringService;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableLong;
 
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
@@ -18,11 +19,27 @@ import java.util.concurrent.TimeUnit;
 /**
  * Times the leader's traced orders, and passes every call on to the exchange. It reads the clock on the service thread,
  * which a real node never does.
+ *
+ * @param lastCorrelationId of the newest traced order. The client resends after a stall, and copies are not timed.
  */
-record TracedService(DeferringService service) implements DeferringService
+record TracedService(DeferringService service, MutableLong lastCorrelationId) implements DeferringService
 {
     /** The first character of the client order id of a traced order. */
     static final char PREFIX = 't';
+
+    TracedService(final DeferringService service)
+    {
+        this(service, new MutableLong(Long.MIN_VALUE));
+    }
+
+    private boolean isFirstCopy(final DirectBuffer buffer, final int body)
+    {
+        final long correlationId =
+            buffer.getLong(body + NewOrderDecoder.correlationIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+        final boolean isFirst = correlationId > lastCorrelationId.get();
+        lastCorrelationId.set(Math.max(correlationId, lastCorrelationId.get()));
+        return isFirst;
+    }
 
     @Override
     public void onSessionMessage(
@@ -37,8 +54,9 @@ record TracedService(DeferringService service) implements DeferringService
         service.onSessionMessage(session, timestamp, buffer, offset, length, header);
         final int templateId =
             buffer.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-        if (NewOrderDecoder.TEMPLATE_ID == templateId && PREFIX == buffer.getByte(
-            offset + MessageHeaderDecoder.ENCODED_LENGTH + NewOrderDecoder.clientOrderIdEncodingOffset()))
+        final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        if (NewOrderDecoder.TEMPLATE_ID == templateId &&
+            PREFIX == buffer.getByte(body + NewOrderDecoder.clientOrderIdEncodingOffset()) && isFirstCopy(buffer, body))
         {
             final FlightTrace.OrderApplied event = new FlightTrace.OrderApplied();
             event.beginNs = beginNs;
