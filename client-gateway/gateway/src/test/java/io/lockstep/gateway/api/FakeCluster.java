@@ -11,6 +11,7 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
 import java.util.Set;
@@ -46,6 +47,7 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
     public volatile boolean isFull;
     public final Set<Requester.Lane> fullLanes = ConcurrentHashMap.newKeySet();
     public volatile boolean isBehind;
+    public volatile RejectCode earlierReject;
     public volatile boolean isUpToDate;
     public volatile String notReady;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
@@ -65,9 +67,10 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
         }
         if (command instanceof ClusterCommand.RejectRequest reject)
         {
-            // This cluster remembers no verdicts, so the gateway's own reject always stands.
+            // The gateway's own reject stands, unless the test has set the verdict of an earlier copy.
+            final RejectCode code = null == earlierReject ? reject.code() : earlierReject;
             return onThread(handOff, () -> new Outcome(
-                Outcome.Kind.REJECTED, reject.code(), null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null));
+                Outcome.Kind.REJECTED, code, null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null));
         }
         commands.add(command);
         return onThread(handOff, () -> answer.apply(command));

@@ -127,6 +127,21 @@ class RateLimitsTest
     }
 
     @Test
+    void shouldNotTakeAnEarlierCopysVerdictForTheOrderLimit()
+    {
+        signed("POST", "/api/v3/order", ORDER);
+        signed("POST", "/api/v3/order", ORDER);
+        http.cluster.answer = (command) -> OrderRoutesTest.applied(command, OrderStatus.NEW, 0, List.of());
+        final String replace =
+            ORDER + "&cancelReplaceMode=ALLOW_FAILURE&orderRateLimitExceededMode=CANCEL_ONLY&cancelOrderId=42";
+        assertError(409, -2021, signed("POST", "/api/v3/order/cancelReplace", replace));
+
+        http.cluster.earlierReject = RejectCode.DUPLICATE_CLIENT_ORDER_ID;
+        final HttpResponse<String> copy = signed("POST", "/api/v3/order/cancelReplace", replace);
+        assertEquals(200, copy.statusCode(), copy.body());
+    }
+
+    @Test
     void shouldCountTheOrdersOfAnAccount()
     {
         assertEquals("1", header(signed("POST", "/api/v3/order", ORDER), "X-MBX-ORDER-COUNT-10S"));
