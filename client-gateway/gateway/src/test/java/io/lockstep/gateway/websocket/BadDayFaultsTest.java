@@ -243,7 +243,7 @@ class BadDayFaultsTest
             Await.until("an update is dropped", () -> !day.report().get("injected").isEmpty());
             assertEquals("btcusdt@depth@100ms #1", day.report().at("/injected/0/at").asText());
 
-            // Now another key shares the address, so the stream may be anybody's.
+            // Now another key shares the address, so the stream may belong to either key.
             ok(day.call(BOB, "POST", "order", order("BUY", 102, null)));
             final JsonNode after = json(depth.next());
             assertEquals(102, after.at("/b/0/0").asDouble());

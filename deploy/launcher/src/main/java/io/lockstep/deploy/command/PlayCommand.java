@@ -147,7 +147,7 @@ public final class PlayCommand implements Callable<Integer>
         }
         finally
         {
-            // Whoever has stopped this process waits on the file until the process is gone.
+            // A command that stops the replay needs the pid file to wait for this process to exit.
             if (!replay.isStopped())
             {
                 pidFile.delete();

@@ -51,7 +51,7 @@ public final class Sandbox
         {
             // First, because a container needs these files even where the kernel forbids us namespaces.
             files.update();
-            final boolean isPrivileged = refusalOf(AS_ROOT).isEmpty();
+            final boolean isPrivileged = namespaceError(AS_ROOT).isEmpty();
             if (!isPrivileged)
             {
                 requireUserNamespaces();
@@ -71,18 +71,18 @@ public final class Sandbox
 
     private static void requireUserNamespaces() throws IOException
     {
-        final String refusal = refusalOf(AS_USER);
-        if (!refusal.isEmpty())
+        final String error = namespaceError(AS_USER);
+        if (!error.isEmpty())
         {
-            throw new CommandFailure("cannot create namespaces, so the command was not started (" + refusal + ").\n" +
+            throw new CommandFailure("cannot create namespaces, so the command was not started (" + error + ").\n" +
                 "  Without root, run needs util-linux 2.35 and unprivileged user namespaces. Check the sysctls\n" +
                 "  user.max_user_namespaces, user.max_net_namespaces, kernel.unprivileged_userns_clone and\n" +
                 "  kernel.apparmor_restrict_unprivileged_userns. For containers see docs/bots/README.md.");
         }
     }
 
-    /** Empty if the namespaces can be created. */
-    private static String refusalOf(final List<String> unshare) throws IOException
+    /** Returns the error of creating the namespaces, or an empty string if that succeeds. */
+    private static String namespaceError(final List<String> unshare) throws IOException
     {
         final List<String> command = new ArrayList<>(unshare);
         command.add("true");
