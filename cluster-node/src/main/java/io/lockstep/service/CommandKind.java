@@ -134,6 +134,7 @@ enum CommandKind
     static final int LEVEL_4 = 4;
     static final int LEVEL_5 = 5;
     static final int LEVEL_6 = 6;
+    static final int LEVEL_7 = 7;
 
     private static final CommandKind[] BY_TEMPLATE_ID = new CommandKind[1 << Byte.SIZE];
 
