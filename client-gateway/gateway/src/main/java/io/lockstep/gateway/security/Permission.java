@@ -10,5 +10,7 @@ public enum Permission
     /** Deposit to and withdraw from any account. */
     CASHIER,
     /** Create reference data, accounts and keys. */
-    ADMIN
+    ADMIN,
+    /** Read the back office: every account, the reference data and the audit trail. It changes nothing. */
+    SUPPORT
 }
