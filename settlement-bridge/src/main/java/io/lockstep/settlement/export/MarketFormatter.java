@@ -26,6 +26,11 @@ final class MarketFormatter
         }
     }
 
+    ReferenceData referenceData()
+    {
+        return referenceData;
+    }
+
     /** Returns null for an unknown instrument. */
     Instrument instrument(final int instrumentId)
     {

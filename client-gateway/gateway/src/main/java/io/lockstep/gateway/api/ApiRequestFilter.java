@@ -336,10 +336,12 @@ public final class ApiRequestFilter implements RequestDispatcher
             key, route.isSigned() ? params.optionalTimeNs("timestamp", 0) - offsetUs * 1_000 : 0, expiresAtUs);
     }
 
-    /** Throws unless the key has the permission. READ and TRADE also need a key with an account. */
+    /**
+     * Throws unless the key has the permission. ADMIN includes SUPPORT. READ and TRADE also need a key with an account.
+     */
     public static void require(final ApiKey key, final Permission permission)
     {
-        if (!key.permits(permission))
+        if (!key.permits(permission) && !(Permission.SUPPORT == permission && key.permits(Permission.ADMIN)))
         {
             throw ApiErrors.notPermitted("X-MBX-APIKEY: the key lacks the permission " + permission);
         }

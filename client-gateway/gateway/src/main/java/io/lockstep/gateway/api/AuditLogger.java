@@ -27,7 +27,7 @@ final class AuditLogger
 
     static void follow(final HttpCall call, final Permission permission, final ApiKey key)
     {
-        if (Permission.READ != permission && Permission.TRADE != permission && !"GET".equals(call.method()))
+        if ((Permission.ADMIN == permission || Permission.CASHIER == permission) && !"GET".equals(call.method()))
         {
             call.whenAnswered((httpStatus) -> write(call, key, httpStatus));
             call.reason(reason(call.params()));

@@ -44,6 +44,7 @@ public final class HttpCall
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(HttpCall.class);
     private static final String JSON = "application/json;charset=UTF-8";
+    private static final int MASKED_KEY_LENGTH = 8;
     private static final String TEXT = "text/plain;charset=UTF-8";
 
     private final String method;
@@ -416,6 +417,21 @@ public final class HttpCall
         final String name = key.key();
         final int length = Math.min(name.length(), AttributedCommandEncoder.requestedByLength());
         return change.by(name.substring(0, length), reason);
+    }
+
+    /**
+     * An API key's id as this request's signer may see it. An id alone opens its account's listen key, so only an
+     * administrator sees it in full. Null stays null.
+     */
+    public String shownKey(final String apiKey)
+    {
+        return null == apiKey || permits(Permission.ADMIN) ? apiKey : maskedKey(apiKey);
+    }
+
+    /** Enough of a key's id to tell it from others, and never more than half of it. */
+    public static String maskedKey(final String apiKey)
+    {
+        return apiKey.substring(0, Math.min(MASKED_KEY_LENGTH, apiKey.length() / 2)) + "...";
     }
 
     public boolean isLimitedToAddresses()

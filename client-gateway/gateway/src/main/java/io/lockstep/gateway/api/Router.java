@@ -55,11 +55,13 @@ public final class Router
             }
             return switch (name)
             {
+                case "GET /api/v1/admin/overview" -> Lane.ADMIN;
                 case "POST /api/v3/order/test" -> Lane.QUERY;
                 case "POST /api/v3/countdownCancelAll", "POST /api/v1/order/cancel" -> Lane.CANCEL;
                 case "POST /api/v1/admin/trading-halt", "POST /api/v1/admin/instrument-status",
                     "POST /api/v1/admin/account-updates" -> Lane.HALT;
                 default -> Permission.ADMIN == permission ? Lane.ADMIN :
+                    Permission.SUPPORT == permission ? Lane.QUERY :
                     name.startsWith("DELETE ") ? Lane.CANCEL : Lane.TRADE;
             };
         }
@@ -89,6 +91,10 @@ public final class Router
     /** Adds a route that needs a signature. */
     public void signed(final String method, final String path, final Permission permission, final Handler handler)
     {
+        if (Permission.SUPPORT == permission && !GET.equals(method))
+        {
+            throw new IllegalArgumentException("SUPPORT only reads, so it cannot be allowed " + method + ' ' + path);
+        }
         add(method, path, new Route(method + ' ' + path, permission, true, ErrorStyle.BINANCE, handler));
     }
 

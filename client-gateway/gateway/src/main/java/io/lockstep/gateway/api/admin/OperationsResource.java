@@ -50,7 +50,7 @@ public final class OperationsResource
 
     public void addTo(final Router router)
     {
-        router.signed("GET", "/api/v1/admin/overview", Permission.ADMIN, this::overview);
+        router.signed("GET", "/api/v1/admin/overview", Permission.SUPPORT, this::overview);
     }
 
     private CompletableFuture<Void> overview(final HttpCall call)

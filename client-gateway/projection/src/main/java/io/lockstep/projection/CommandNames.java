@@ -1,4 +1,4 @@
-package io.lockstep.settlement.export;
+package io.lockstep.projection;
 
 import io.lockstep.sbe.client.AttributedCommandDecoder;
 
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Maps SBE template ids to message names, as read from the client protocol's schema. */
-final class CommandNames
+public final class CommandNames
 {
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");
     private static final Map<Integer, String> BY_TEMPLATE_ID = read();
@@ -20,7 +20,7 @@ final class CommandNames
     {
     }
 
-    static String of(final int templateId)
+    public static String of(final int templateId)
     {
         return BY_TEMPLATE_ID.getOrDefault(templateId, Integer.toString(templateId));
     }

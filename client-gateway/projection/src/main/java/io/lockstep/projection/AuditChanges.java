@@ -1,0 +1,148 @@
+package io.lockstep.projection;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Describes the events that change more than orders, for the audit export and for the gateway's audit route. Exports
+ * are reproducible, so the description of a released event must never change. Stateless.
+ */
+public final class AuditChanges
+{
+    private AuditChanges()
+    {
+    }
+
+    /**
+     * Returns the event's name under {@code event}, followed by its fields. A value is a string, a number, a boolean or
+     * null. A field that holds an API key's id is named {@code apiKey} or ends in {@code By}, so that it can be masked.
+     *
+     * @param names has every asset and instrument that the event refers to.
+     * @return null for any other event.
+     */
+    public static Map<String, Object> describe(final EventView view, final ReferenceData names)
+    {
+        final Change change = switch (view.templateId())
+        {
+            case AssetCreatedDecoder.TEMPLATE_ID -> new Change("AssetCreated")
+                .with("asset", view.asset().code())
+                .with("scale", view.asset().scale());
+            case InstrumentCreatedDecoder.TEMPLATE_ID -> new Change("InstrumentCreated")
+                .with("symbol", view.instrument().symbol());
+            case InstrumentStatusChangedDecoder.TEMPLATE_ID -> status(view.instrumentStatus(), names);
+            case AccountCreatedDecoder.TEMPLATE_ID -> account(
+                "AccountCreated", view.account().accountId(), view.account().feeGroupId(),
+                view.account().accountStatus());
+            case AccountChangedDecoder.TEMPLATE_ID -> account(
+                "AccountChanged", view.accountChanged().accountId(), view.accountChanged().feeGroupId(),
+                view.accountChanged().accountStatus());
+            case FeesChangedDecoder.TEMPLATE_ID -> fees(view.fees(), names);
+            case OrderRatesChangedDecoder.TEMPLATE_ID -> rates(view.orderRates());
+            case OrderLimitsChangedDecoder.TEMPLATE_ID -> limits(view.orderLimits(), names);
+            case BalanceChangedDecoder.TEMPLATE_ID -> balance(view.balance(), names);
+            default -> null;
+        };
+
+        return null == change ? null : change.fields;
+    }
+
+    private static Change status(final InstrumentStatusChangedDecoder event, final ReferenceData names)
+    {
+        return new Change("InstrumentStatusChanged")
+            .with("symbol", names.instrument(event.instrumentId()).symbol())
+            .with("oldStatus", event.oldStatus().name())
+            .with("instrumentStatus", event.instrumentStatus().name());
+    }
+
+    private static Change account(final String name, final long accountId, final int feeGroupId, final Enum<?> status)
+    {
+        return new Change(name)
+            .with("accountId", accountId)
+            .with("feeGroupId", feeGroupId)
+            .with("accountStatus", status.name());
+    }
+
+    private static Change fees(final FeesChangedDecoder event, final ReferenceData names)
+    {
+        final boolean isEverywhere = FeesChangedDecoder.instrumentIdNullValue() == event.instrumentId();
+
+        return new Change("FeesChanged")
+            .with("feeGroupId", event.feeGroupId())
+            .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
+            .with("makerFeePpm", event.makerFeePpm())
+            .with("takerFeePpm", event.takerFeePpm());
+    }
+
+    private static Change rates(final OrderRatesChangedDecoder event)
+    {
+        final Change change = new Change("OrderRatesChanged");
+        if (OrderRatesChangedDecoder.accountIdNullValue() != event.accountId())
+        {
+            change.with("accountId", event.accountId());
+        }
+
+        return change
+            .with("ordersPer10Seconds", event.ordersPer10Seconds())
+            .with("ordersPerDay", event.ordersPerDay());
+    }
+
+    private static Change limits(final OrderLimitsChangedDecoder event, final ReferenceData names)
+    {
+        final boolean isEverywhere = OrderLimitsChangedDecoder.instrumentIdNullValue() == event.instrumentId();
+
+        return new Change("OrderLimitsChanged")
+            .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
+            .with("maxOrders", event.maxOrders())
+            .with("maxAlgoOrders", event.maxAlgoOrders())
+            .with("maxIcebergOrders", event.maxIcebergOrders())
+            .with("maxOrderLists", event.maxOrderLists())
+            .with("maxAmendments", event.maxAmendments());
+    }
+
+    private static Change balance(final BalanceChangedDecoder event, final ReferenceData names)
+    {
+        final Asset asset = names.asset(event.assetId());
+
+        return new Change("BalanceChanged")
+            .with("reason", event.reason().name())
+            .with("accountId", event.accountId())
+            .with("asset", asset.code())
+            .with("available", decimal(event.availableDelta(), asset.scale()))
+            .with("held", decimal(event.heldDelta(), asset.scale()))
+            .with("transferId", event.transferId())
+            .with("note", event.note());
+    }
+
+    private static String decimal(final long mantissa, final int scale)
+    {
+        return BigDecimal.valueOf(mantissa, scale).toPlainString();
+    }
+
+    private static final class Change
+    {
+        private final Map<String, Object> fields = new LinkedHashMap<>();
+
+        private Change(final String event)
+        {
+            fields.put("event", event);
+        }
+
+        private Change with(final String name, final Object value)
+        {
+            fields.put(name, value);
+            return this;
+        }
+    }
+}
