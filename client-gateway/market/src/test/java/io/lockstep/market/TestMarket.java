@@ -6,16 +6,22 @@ import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.SignedHttpClient;
 import org.agrona.CloseHelper;
+import org.openqa.selenium.json.Json;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Properties;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Fixture: one node, a gateway and, once started, the live market. */
 final class TestMarket implements AutoCloseable
@@ -27,6 +33,7 @@ final class TestMarket implements AutoCloseable
     private final TestCluster cluster = TestCluster.launch(1);
     private final URI gatewayUrl = URI.create("http://127.0.0.1:" + cluster.freePort());
     private HttpClient http;
+    private SignedHttpClient signed;
     private GatewayServer gateway;
     private MarketMaker maker;
     private Thread thread;
@@ -60,6 +67,7 @@ final class TestMarket implements AutoCloseable
         gateway = new GatewayServer(new GatewayConfiguration(properties));
         // Another client, because one would go on with connections to the gateway that was.
         http = HttpClient.newHttpClient();
+        signed = new SignedHttpClient(gatewayUrl, Duration.ofSeconds(60));
     }
 
     void stopGateway()
@@ -128,6 +136,21 @@ final class TestMarket implements AutoCloseable
     HttpClient http()
     {
         return http;
+    }
+
+    /** Sends a signed request that must succeed, and returns its JSON as maps and lists. */
+    <T> T ask(final ApiKey key, final String method, final String path, final String params)
+    {
+        try
+        {
+            final SignedHttpClient.Response response = signed.send(key, method, "/api/" + path, params, "");
+            assertEquals(200, response.status(), response.body());
+            return new Json().toType(response.body(), Json.OBJECT_TYPE);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     MarketMaker maker()

@@ -1,5 +1,6 @@
 package io.lockstep.market;
 
+import io.lockstep.tools.ApiKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -9,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -65,6 +69,57 @@ class TradingPageTest
         browser.awaitText("#balances tbody", (text) -> text.contains("BTC"));
     }
 
+    private static List<Map<String, Object>> ask(final String method, final String route)
+    {
+        return market.ask(ApiKey.read(market.keyFile("alice")), method, "v3/" + route, "symbol=BTCUSDT");
+    }
+
+    private static String plain(final Object value)
+    {
+        final String text = String.valueOf(value);
+        return text.matches("\\d+\\.\\d+") ? new BigDecimal(text).stripTrailingZeros().toPlainString() : text;
+    }
+
+    /** Fills in the ticket, from pairs such as "price=5". */
+    private static void fillIn(final String fields)
+    {
+        for (final String field : fields.split(" "))
+        {
+            final String[] pair = field.split("=", 2);
+            final String selector = "#ticket [name=" + pair[0] + "]";
+            if ("side".equals(pair[0]))
+            {
+                browser.click(".sides ." + pair[1]);
+            }
+            else if ("open".equals(pair[0]))
+            {
+                browser.click("#ticket > .options details:not([open]) summary");
+            }
+            else if (pair[1].matches("[A-Z_]+"))
+            {
+                browser.choose(selector, pair[1]);
+            }
+            else
+            {
+                browser.type(selector, pair[1]);
+            }
+        }
+    }
+
+    /** Resets the ticket to a buy order of 0.01 BTC, without a reload that would forget the key. */
+    private static void newTicket()
+    {
+        browser.run("""
+            const form = document.querySelector('#ticket');
+            form.reset();
+            form.querySelectorAll('details').forEach((details) => (details.open = false));
+            form.querySelector('output').textContent = '';
+            form.elements.type.dispatchEvent(new Event('input', { bubbles: true }));
+            arguments[0]({});
+            """);
+        fillIn("quantity=0.01");
+    }
+
     private static BigDecimal price(final String selector)
     {
         return new BigDecimal(browser.awaitText(selector, (text) -> !text.isEmpty()).replace(" ", ""));
@@ -73,7 +128,7 @@ class TradingPageTest
     /** The pure modules of the page, each with its own checks. */
     @Order(1)
     @ParameterizedTest
-    @ValueSource(strings = {"decimal", "book", "signer", "channel", "feed", "ticket-panel"})
+    @ValueSource(strings = {"decimal", "book", "json", "signer", "channel", "feed", "market-search", "ticket-panel"})
     void computesRight(final String module) throws IOException
     {
         final String script;
@@ -123,11 +178,20 @@ class TradingPageTest
         browser.awaitText("#candles .readout", (text) -> text.contains(" O "));
         browser.awaitText("[data-day=last]", (text) -> text.matches("\\d+ \\d{3}\\.\\d\\d"));
 
-        browser.choose("#market", "ETHBTC");
+        browser.click("#market");
+        browser.press("eth");
+        browser.awaitText("#found", "ETH / USDT ETH / BTC");
+        browser.press(Keys.ARROW_DOWN, Keys.ENTER);
 
         browser.awaitText(".bids .price", (text) -> text.startsWith("0.0"));
         browser.awaitText("#ticket [type=submit]", "Buy ETH");
-        browser.choose("#market", "BTCUSDT");
+        browser.click("#market");
+        browser.press("nothing");
+        browser.awaitText(".popup", "No market matches \"nothing\".");
+        browser.press(Keys.ESCAPE);
+        assertEquals("ETH / BTC", browser.value("#market"));
+        browser.press("btc/u");
+        browser.click("#found li");
         browser.awaitText(".bids .price", (text) -> text.matches("\\d+ \\d{3}\\.\\d\\d"));
     }
 
@@ -146,9 +210,10 @@ class TradingPageTest
         browser.type("[name=price]", "50 000");
         browser.type("[name=quantity]", "0.01");
         assertEquals("500", browser.value("[name=total]"));
-        browser.click("#ticket [type=submit]");
+        browser.doubleClick("#ticket [type=submit]");
 
         browser.awaitText(MESSAGE, "BUY 0.01 BTC: NEW, nothing filled yet.");
+        assertEquals(1, ask("GET", "openOrders").size());
         browser.awaitText(FIRST_ORDER, (text) -> text.contains("BTCUSDT BUY LIMIT 50 000.00 0.01000 0.00000"));
         browser.awaitText("#balances tbody tr:last-child", "USDT 999 500.00000000 500");
         browser.click(FIRST_ORDER + " button");
@@ -161,13 +226,30 @@ class TradingPageTest
     void tradesAtOnce()
     {
         browser.choose("[name=type]", "MARKET");
-        browser.click(".sides .sell input");
+        browser.click(".sides .sell");
         browser.type("[name=quantity]", "0.01");
         browser.awaitText("#ticket [type=submit]", "Sell BTC");
         browser.click("#ticket [type=submit]");
 
         browser.awaitText(MESSAGE, (text) -> text.startsWith("SELL 0.01 BTC: FILLED, 0.01 BTC for "));
         browser.awaitText("#balances tbody tr", "BTC 9.99000000 0");
+        assertFillsAreShown();
+    }
+
+    private static void assertFillsAreShown()
+    {
+        final List<Map<String, Object>> fills = ask("GET", "myTrades");
+        assertFalse(fills.isEmpty());
+        for (int i = 0; i < fills.size(); i++)
+        {
+            final Map<String, Object> fill = fills.get(fills.size() - 1 - i);
+            final String expected = (Boolean.TRUE.equals(fill.get("isBuyer")) ? "BUY" : "SELL") + fill.get("price") +
+                fill.get("qty") + plain(fill.get("quoteQty")) + plain(fill.get("commission")) +
+                fill.get("commissionAsset") + "taker";
+            browser.awaitText(
+                "#fills tbody tr:nth-child(" + (i + 1) + ")", (text) -> text.replace(" ", "").endsWith(expected));
+        }
+        browser.awaitText("#fills tbody tr:nth-child(" + fills.size() + "):last-child", (text) -> true);
     }
 
     @Test
@@ -204,8 +286,100 @@ class TradingPageTest
         browser.awaitText("#balances tbody tr", "BTC 9.98000000 0");
     }
 
-    @Test
+    /** The expected orders are separated by semicolons. Each lists fields that the exchange must hold. */
     @Order(7)
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        type=LIMIT_MAKER price=50000 open icebergQty=0.002 | type=LIMIT_MAKER price=50000 icebergQty=0.002
+        open pegPriceType=PRIMARY_PEG pegOffsetValue=9     | type=LIMIT pegPriceType=PRIMARY_PEG pegOffsetValue=9
+        type=STOP_LOSS stopPrice=200000 total=300          | type=STOP_LOSS stopPrice=200000 origQuoteOrderQty=300
+        side=sell type=STOP_LOSS trailingDelta=12.5        | side=SELL stopPrice=0 trailingDelta=1250 origQty=0.01
+        type=TAKE_PROFIT_LIMIT stopPrice=40000 price=41000 timeInForce=FOK \
+            | type=TAKE_PROFIT_LIMIT stopPrice=40000 price=41000 timeInForce=FOK
+        side=sell type=OCO profitPrice=200000 lossStopPrice=40000 \
+            | side=SELL type=LIMIT_MAKER price=200000; type=STOP_LOSS stopPrice=40000
+        type=OCO profitPrice=40000 lossType=STOP_LOSS_LIMIT lossStopPrice=200000 lossPrice=201000 \
+            | side=BUY price=40000; type=STOP_LOSS_LIMIT stopPrice=200000 price=201000
+        price=50000 then=ORDER pendingQuantity=0.005 pendingPrice=60000 \
+            | side=BUY price=50000; side=SELL status=PENDING_NEW price=60000 origQty=0.005
+        price=50000 then=ORDER pendingType=MARKET | price=50000; side=SELL type=MARKET origQty=0.01
+        side=sell price=200000 then=PAIR pendingQuantity=0.02 profitPrice=190000 lossStopPrice=210000 \
+            | side=SELL price=200000; side=BUY price=190000 origQty=0.02; side=BUY stopPrice=210000
+        price=50000 then=PAIR profitPrice=60000 lossStopPrice=40000 \
+            | side=BUY price=50000; side=SELL price=60000; side=SELL stopPrice=40000
+        """)
+    void placesEachKindOfOrder(final String fields, final String expected)
+    {
+        newTicket();
+        fillIn(fields);
+        browser.click("#ticket [type=submit]");
+
+        final String message = browser.awaitText(MESSAGE, (text) -> text.endsWith("."));
+        final List<Map<String, Object>> orders = ask("GET", "openOrders");
+        final String[] terms = expected.split("; ");
+        assertEquals(terms.length, orders.size(), message);
+        for (int i = 0; i < terms.length; i++)
+        {
+            for (final String term : terms[i].split(" "))
+            {
+                final String name = term.split("=")[0];
+                assertEquals(term, name + '=' + plain(orders.get(i).get(name)), orders.toString());
+            }
+        }
+        browser.click(".cancel-all");
+        browser.awaitText(".cancel-all", "");
+        assertEquals(List.of(), ask("GET", "openOrders"));
+    }
+
+    @Test
+    @Order(8)
+    void boundsAnOrderByMoneyOrByTime()
+    {
+        newTicket();
+        fillIn("type=MARKET cap=10");
+        browser.click("#ticket [type=submit]");
+        browser.awaitText(MESSAGE, "BUY 0.01 BTC: EXPIRED, nothing filled.");
+
+        fillIn("total=200");
+        browser.click("#ticket [type=submit]");
+        browser.awaitText(MESSAGE, (text) -> text.matches("BUY .*: FILLED, 0\\.00\\d+ BTC for (19\\d|200).* USDT\\."));
+
+        newTicket();
+        fillIn("price=50000 timeInForce=GTD");
+        // The order of the parts of a date field depends on the locale.
+        final Object untilMs = browser.run("""
+            const field = document.querySelector('[name=goodTillDate]');
+            field.value = `${new Date().getFullYear() + 1}-06-15T12:30`;
+            arguments[0]({ ms: new Date(new Date().getFullYear() + 1, 5, 15, 12, 30).getTime() });
+            """).get("ms");
+        browser.click("#ticket [type=submit]");
+        browser.awaitText(MESSAGE, "BUY 0.01 BTC: NEW, nothing filled yet.");
+        assertEquals(untilMs, ask("GET", "openOrders").get(0).get("goodTillDate"));
+    }
+
+    @Test
+    @Order(9)
+    void fitsAPhoneAndADesktop() throws IOException
+    {
+        browser.click("#keys .connected button");
+        browser.awaitText("#fills .empty", "Connect a key to see your fills.");
+        connect("alice");
+        assertFillsAreShown();
+        newTicket();
+        fillIn("price=80000 then=PAIR profitPrice=110000 lossStopPrice=70000");
+        browser.click("#ticket [type=submit]");
+        browser.awaitText(FIRST_ORDER, (text) -> text.contains("pending"));
+        browser.assertFits("trading-list");
+
+        newTicket();
+        browser.assertFits("trading");
+        browser.click("#market");
+        browser.assertFits("trading-search");
+        browser.press(Keys.ESCAPE);
+    }
+
+    @Test
+    @Order(20)
     void showsOperatorsHowTheExchangeIs() throws IOException
     {
         browser.open(market.gatewayUrl().resolve("/operations"));

@@ -38,10 +38,11 @@ public final class WebPageResource
         "require-trusted-types-for 'script'; trusted-types 'none'";
     /** Listed by hand, because a class path cannot be enumerated. */
     private static final String[] FILES = {
-        INDEX, "account-panels.js", "account.js", "api.js", "book-panel.js", "book.js", "candle-chart.js",
-        "channel.js", "decimal.js", "depth-chart.js", "dom.js", "feed.js", "icon.svg", "key-panel.js", KEYS, "main.js",
-        "markets.js", OPERATIONS, "operations.js", "persist.js", "plot.js", "signer.js", "snapshot.js", "style.css",
-        "tape-panel.js", "ticket-panel.js"};
+        INDEX, KEYS, OPERATIONS, "account-panels.js", "account.js", "api.js", "book-panel.js", "book.js",
+        "candle-chart.js", "channel.js", "decimal.js", "depth-chart.js", "dom.js", "feed.js", "icon.svg", "json.js",
+        "key-panel.js", "main.js", "market-search.js", "markets.js", "operations.js", "order-fields.js",
+        "order-text.js", "persist.js", "plot.js", "signer.js", "snapshot.js", "style.css", "table.js", "tape-panel.js",
+        "ticket-panel.js"};
 
     private final ClusterFacade cluster;
     private final Map<String, String> files = new TreeMap<>();

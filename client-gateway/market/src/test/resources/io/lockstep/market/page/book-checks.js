@@ -52,3 +52,9 @@ for (let step = 0; step < 3_000; step++) {
   }
 }
 same('there was much to compare', compared > 1_000, true);
+
+const finer = new tested.Book(1, 0);
+finer.onSnapshot({ lastUpdateId: 1, bids: [['5.50', '2.0']], asks: [['6.00', '1.0']] });
+finer.onUpdate({ U: 2, u: 2, b: [['5.55', '0.5']], a: [] });
+same('a finer tick and lot', [finer.priceScale, finer.quantityScale, finer.bids, finer.asks],
+  [2, 1, [[555n, 5n], [550n, 20n]], [[600n, 10n]]]);

@@ -1,10 +1,13 @@
 import { group, trim } from './decimal.js';
-import { clock, element, setText } from './dom.js';
+import { clock, eachFrame, element, moment, setText } from './dom.js';
+import { isSet, priceText, typeText } from './order-text.js';
+import { side, table } from './table.js';
+
+const empty = (text) => element('p', { className: 'empty', text });
 
 /** Open orders, each with a cancel button, followed by the closed ones. */
 export class OrdersPanel {
   #root;
-  #body;
   #account = null;
   #market = null;
   #open = [];
@@ -12,7 +15,6 @@ export class OrdersPanel {
 
   constructor(root) {
     this.#root = root;
-    this.#body = root.querySelector('tbody');
     root.querySelector('.cancel-all').addEventListener('click', () => (
       this.#try(() => this.#account.cancelAll(this.#market.symbol))));
     this.#render();
@@ -48,20 +50,27 @@ export class OrdersPanel {
   }
 
   #render() {
-    const isEmpty = this.#open.length + this.#ended.length === 0;
-    this.#root.querySelector('table').hidden = isEmpty;
-    const empty = this.#root.querySelector('.empty');
-    empty.hidden = !isEmpty;
-    setText(empty, this.#account ? 'No orders.' : 'Connect a key to see your orders.');
     const all = this.#root.querySelector('.cancel-all');
     all.hidden = !this.#open.some((order) => order.symbol === this.#market?.symbol);
     setText(all, `Cancel all of ${this.#market?.symbol}`);
     const focused = document.activeElement?.dataset.order;
-    this.#body.replaceChildren(
-      ...this.#open.map((order) => this.#row(order, this.#cancelButton(order))),
-      ...this.#ended.map((order) => this.#row(order, order.status)));
+    const orders = [...this.#open, ...this.#ended];
+    const ended = new Set(this.#ended);
+    this.#root.querySelector('.scroll').replaceChildren(orders.length === 0 ?
+      empty(this.#account ? 'No orders.' : 'Connect a key to see your orders.') :
+      table([
+        ['Time', (order) => clock(order.time), 'quiet'],
+        ['Market', (order) => order.symbol],
+        ['Side', (order) => side(order.side)],
+        ['Type', typeText, 'words'],
+        ['Price', priceText, 'figure'],
+        ['Stop', (order) => (isSet(order.stopPrice) ? group(order.stopPrice) : ''), 'figure'],
+        ['Quantity', (order) => group(order.origQty), 'figure'],
+        ['Filled', (order) => group(order.executedQty), 'figure'],
+        ['Status', (order) => (ended.has(order) ? order.status : this.#cancelButton(order)), 'actions'],
+      ], orders, (order) => (ended.has(order) ? 'ended' : '')));
     if (focused) {
-      (this.#body.querySelector(`[data-order="${focused}"]`) ?? this.#root.querySelector('h2')).focus();
+      (this.#root.querySelector(`[data-order="${focused}"]`) ?? this.#root.querySelector('h2')).focus();
     }
   }
 
@@ -74,19 +83,52 @@ export class OrdersPanel {
     button.addEventListener('click', () => this.#try(() => this.#account.cancel(order)));
     return button;
   }
+}
 
-  #row({ symbol, side, type, price, stopPrice, origQty, executedQty, time }, end) {
-    const isSet = (amount) => amount !== undefined && /[1-9]/.test(amount);
-    return element('tr', { className: typeof end === 'string' ? 'ended' : '' },
-      element('td', { text: clock(time), className: 'quiet' }),
-      element('td', { text: symbol }),
-      element('td', { text: side, className: side === 'BUY' ? 'buy' : 'sell' }),
-      element('td', { text: type.replaceAll('_', ' ') }),
-      element('td', { text: isSet(price) ? group(price) : 'market', className: 'figure' }),
-      element('td', { text: isSet(stopPrice) ? group(stopPrice) : '', className: 'figure' }),
-      element('td', { text: group(origQty), className: 'figure' }),
-      element('td', { text: group(executedQty), className: 'figure' }),
-      element('td', {}, end));
+/** The account's latest fills in the selected market. */
+export class FillsPanel {
+  #root;
+  #account = null;
+  #market = null;
+  #fills = [];
+  #draw = eachFrame(() => this.#render());
+
+  constructor(root) {
+    this.#root = root;
+  }
+
+  show(market) {
+    this.#market = market;
+    this.update([]);
+  }
+
+  useAccount(account) {
+    this.#account = account;
+    this.tell('');
+    this.update([]);
+  }
+
+  update(fills) {
+    this.#fills = fills;
+    this.#draw();
+  }
+
+  tell(text) {
+    setText(this.#root.querySelector('output'), text ?? '');
+  }
+
+  #render() {
+    this.#root.querySelector('.scroll').replaceChildren(this.#fills.length === 0 ?
+      empty(this.#account ? `No fills in ${this.#market.symbol}.` : 'Connect a key to see your fills.') :
+      table([
+        ['Time', (fill) => moment(fill.time), 'quiet'],
+        ['Side', (fill) => side(fill.isBuyer ? 'BUY' : 'SELL')],
+        ['Price', (fill) => group(fill.price), 'figure'],
+        ['Quantity', (fill) => group(fill.qty), 'figure'],
+        ['Total', (fill) => group(trim(fill.quoteQty)), 'figure'],
+        ['Fee', (fill) => `${group(trim(fill.commission))} ${fill.commissionAsset}`, 'figure'],
+        ['Role', (fill) => (fill.isMaker ? 'maker' : 'taker'), 'quiet'],
+      ], this.#fills));
   }
 }
 

@@ -3,13 +3,14 @@ import { persist } from './persist.js';
 
 const OPEN = new Set(['NEW', 'PENDING_NEW', 'PARTIALLY_FILLED']);
 const ENDED_KEPT = 20;
+const FILLS_KEPT = 100;
 
 /**
- * The orders and balances of an API key's account. They are updated from the account's stream, and fetched again after
- * each reconnect.
+ * The orders, fills and balances of an API key's account. They are updated from the account's stream, and fetched again
+ * after each reconnect.
  *
- * It calls onOrders(open, ended), onBalances(balances), onState(state), and onProblem(text or null). Closed orders are
- * listed only if they were open while the page was.
+ * It calls onOrders(open, ended), onFills(fills), onBalances(balances), onState(state), and onProblem and
+ * onFillsProblem(text or null). Closed orders are listed only if they were open while the page was.
  */
 export class Account {
   #api;
@@ -19,6 +20,8 @@ export class Account {
   #orders = new Map();
   #ended = [];
   #balances = new Map();
+  #symbol = null;
+  #fills = [];
   /** Counts the connections. */
   #turn = 0;
 
@@ -41,6 +44,7 @@ export class Account {
   }
 
   close() {
+    this.#symbol = null;
     this.#channel.close();
   }
 
@@ -48,8 +52,19 @@ export class Account {
     this.#channel.hurry();
   }
 
-  place(order) {
-    return this.#api.signed(this.#signer, 'POST', 'order', order);
+  /** Selects the market whose fills are reported. */
+  showFills(symbol) {
+    this.#symbol = symbol;
+    this.#fills = [];
+    this.#loadFills();
+  }
+
+  place(order, path) {
+    return this.#api.signed(this.#signer, 'POST', path, order);
+  }
+
+  findList(origClientOrderId) {
+    return this.#api.signed(this.#signer, 'GET', 'orderList', { origClientOrderId });
   }
 
   find(symbol, origClientOrderId) {
@@ -73,7 +88,23 @@ export class Account {
     const turn = ++this.#turn;
     const isWanted = () => turn === this.#turn && this.#channel.isOpen;
     await persist(() => this.#subscribe(), isWanted, this.#listener.onProblem);
-    await persist(() => this.#load(), isWanted, this.#listener.onProblem);
+    await Promise.all([persist(() => this.#load(), isWanted, this.#listener.onProblem), this.#loadFills()]);
+  }
+
+  #loadFills() {
+    const [symbol, turn] = [this.#symbol, this.#turn];
+    return persist(async () => {
+      this.#addFills(symbol, await this.#api.signed(this.#signer, 'GET', 'myTrades', { symbol, limit: FILLS_KEPT }));
+    }, () => symbol === this.#symbol && turn === this.#turn && this.#channel.isOpen, this.#listener.onFillsProblem);
+  }
+
+  /** A fill may come from both the stream and the history. A self-trade is two fills with one id. */
+  #addFills(symbol, fills) {
+    if (symbol === this.#symbol) {
+      const known = new Map([...this.#fills, ...fills].map((fill) => [`${fill.id} ${fill.orderId}`, fill]));
+      this.#fills = [...known.values()].sort((a, b) => b.time - a.time || b.id - a.id).slice(0, FILLS_KEPT);
+      this.#listener.onFills(this.#fills);
+    }
   }
 
   async #subscribe() {
@@ -115,8 +146,16 @@ export class Account {
     } else if (event?.e === 'executionReport') {
       const order = {
         orderId: event.i, symbol: event.s, side: event.S, type: event.o, price: event.p, stopPrice: event.P,
-        origQty: event.q, executedQty: event.z, status: event.X, time: event.O,
+        origQty: event.q, executedQty: event.z, status: event.X, time: event.O, timeInForce: event.f,
+        trailingDelta: event.d, icebergQty: event.F, origQuoteOrderQty: event.Q, orderListId: event.g,
+        pegPriceType: event.gP, peggedPrice: event.gp,
       };
+      if (event.x === 'TRADE') {
+        this.#addFills(event.s, [{
+          id: event.t, orderId: event.i, time: event.T, isBuyer: event.S === 'BUY', isMaker: event.m, price: event.L,
+          qty: event.l, quoteQty: event.Y, commission: event.n, commissionAsset: event.N,
+        }]);
+      }
       if (OPEN.has(order.status)) {
         this.#orders.set(order.orderId, order);
         this.#tellOrders();

@@ -1,5 +1,7 @@
 /** The gateway's HTTP client and its errors. */
 
+import { parseJson } from './json.js';
+
 /** The error code for an unknown outcome: the request may have been applied. */
 const UNKNOWN_OUTCOME = -1007;
 
@@ -32,16 +34,18 @@ export class Api {
     this.#base = base;
   }
 
-  get(path, params = {}) {
-    return this.#send('GET', path, new URLSearchParams(params).toString());
+  get(path, params = {}, timeoutMs = QUESTION_TIMEOUT_MS) {
+    return this.#send('GET', path, new URLSearchParams(params).toString(), timeoutMs);
   }
 
   async signed(signer, method, path, params = {}) {
+    const timeoutMs = method === 'GET' ? QUESTION_TIMEOUT_MS : CHANGE_TIMEOUT_MS;
     const query = new URLSearchParams({ ...params, timestamp: this.timestamp() }).toString();
     // The gateway's own path, whatever prefix a proxy has put before it.
     const route = new URL(path, 'http://gateway/api/v3/').pathname;
     const signature = encodeURIComponent(await signer.sign(`lockstep-route\n${method}\n${route}\n${query}\n`));
-    return this.#send(method, path, `${query}&routeSignature=${signature}`, { 'X-MBX-APIKEY': signer.apiKey });
+    const headers = { 'X-MBX-APIKEY': signer.apiKey };
+    return this.#send(method, path, `${query}&routeSignature=${signature}`, timeoutMs, headers);
   }
 
   /** The gateway rejects a request whose timestamp is off, and this machine's clock may be wrong. */
@@ -55,8 +59,8 @@ export class Api {
     return Date.now() - this.#clockAheadMs;
   }
 
-  async #send(method, path, query, headers = {}) {
-    const signal = AbortSignal.timeout(method === 'GET' ? QUESTION_TIMEOUT_MS : CHANGE_TIMEOUT_MS);
+  async #send(method, path, query, timeoutMs, headers = {}) {
+    const signal = AbortSignal.timeout(timeoutMs);
     let response;
     let text;
     try {
@@ -70,9 +74,11 @@ export class Api {
     }
     let answer;
     try {
-      answer = JSON.parse(text);
+      answer = parseJson(text);
     } catch {
-      throw new Refusal(response.status, { code: 0, msg: `HTTP ${response.status}: ${text.slice(0, 200)}` });
+      // A proxy's error page does not say whether the gateway got the request.
+      const code = method !== 'GET' && response.status >= 500 ? UNKNOWN_OUTCOME : 0;
+      throw new Refusal(response.status, { code, msg: `HTTP ${response.status}: ${text.slice(0, 200)}` });
     }
     if (!response.ok) {
       throw new Refusal(response.status, answer);

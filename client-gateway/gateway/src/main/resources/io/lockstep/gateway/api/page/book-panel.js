@@ -1,8 +1,8 @@
 import { steps } from './book.js';
-import { group, toText, toUnits, trim } from './decimal.js';
+import { group, multiply, toText, toUnits, trim } from './decimal.js';
 import { eachFrame, element, setText } from './dom.js';
 
-const STEP_FACTORS = [1n, 10n, 100n, 1_000n];
+const STEP_FACTORS = ['1', '10', '100', '1000'];
 const MIN_ROWS = 5;
 
 /** The order book as a ladder: asks above, bids below, the best next to the spread. A price is a button. */
@@ -13,7 +13,6 @@ export class BookPanel {
   #empty;
   #stepSelect;
   #onPrice;
-  #market = null;
   #book = null;
   #rowCount = MIN_ROWS;
   #draw = eachFrame(() => this.#render());
@@ -34,11 +33,10 @@ export class BookPanel {
   }
 
   show(market) {
-    this.#market = market;
     this.#book = null;
     this.#stepSelect.replaceChildren(...STEP_FACTORS.map((factor) => {
-      const step = toUnits(market.tickSize, market.priceScale) * factor;
-      return element('option', { value: step.toString(), text: trim(toText(step, market.priceScale)) });
+      const step = trim(multiply(market.tickSize, factor));
+      return element('option', { value: step, text: step });
     }));
     for (const rows of Object.values(this.#sides)) {
       rows.replaceChildren();
@@ -67,7 +65,7 @@ export class BookPanel {
       setText(this.#spread, '');
       return;
     }
-    const step = BigInt(this.#stepSelect.value);
+    const step = toUnits(this.#stepSelect.value, book.priceScale);
     const asks = steps(book.asks, step, true, this.#rowCount);
     const bids = steps(book.bids, step, false, this.#rowCount);
     const deepest = [asks, bids].reduce((most, rows) => (rows.at(-1)?.[2] > most ? rows.at(-1)[2] : most), 1n);
@@ -75,7 +73,7 @@ export class BookPanel {
     this.#renderSide(this.#sides.bids, bids, deepest);
     const isTwoSided = book.asks.length > 0 && book.bids.length > 0;
     setText(this.#spread, isTwoSided ?
-      `Spread ${group(toText(book.asks[0][0] - book.bids[0][0], this.#market.priceScale))}` : 'One side is empty');
+      `Spread ${group(toText(book.asks[0][0] - book.bids[0][0], book.priceScale))}` : 'One side is empty');
   }
 
   /** Rows are reused, which preserves the focus. The best level is first; the style sheet reverses the asks. */
@@ -90,7 +88,7 @@ export class BookPanel {
         element('span', { role: 'cell' }),
         element('span', { role: 'cell', className: 'quiet' })));
     }
-    const { priceScale, quantityScale } = this.#market;
+    const { priceScale, quantityScale } = this.#book;
     levels.forEach(([price, quantity, sum], index) => {
       const row = side.children[index];
       setText(row.children[0].firstChild, group(toText(price, priceScale)));

@@ -1,11 +1,12 @@
-import { toUnits } from './decimal.js';
+import { scaleOf, toUnits, trim } from './decimal.js';
 
 const byPriceUp = (a, b) => (a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0);
 const byPriceDown = (a, b) => byPriceUp(b, a);
 
 /**
  * One market's order book, built from a snapshot and later updates. Prices and quantities are integers in minor units.
- * Updates that arrive before the snapshot are buffered.
+ * Updates that arrive before the snapshot are buffered. The scales grow with the levels, because a market's tick and
+ * lot may change at any time.
  */
 export class Book {
   #priceScale;
@@ -18,6 +19,14 @@ export class Book {
   constructor(priceScale, quantityScale) {
     this.#priceScale = priceScale;
     this.#quantityScale = quantityScale;
+  }
+
+  get priceScale() {
+    return this.#priceScale;
+  }
+
+  get quantityScale() {
+    return this.#quantityScale;
   }
 
   get isReady() {
@@ -77,6 +86,7 @@ export class Book {
 
   #change(side, levels) {
     for (const [price, quantity] of levels) {
+      this.#widen(scaleOf(trim(price)), scaleOf(trim(quantity)));
       const units = toUnits(quantity, this.#quantityScale);
       if (units === 0n) {
         this.#sides[side].delete(toUnits(price, this.#priceScale));
@@ -85,6 +95,20 @@ export class Book {
       }
     }
     this.#sorted[side] = null;
+  }
+
+  #widen(priceScale, quantityScale) {
+    if (priceScale <= this.#priceScale && quantityScale <= this.#quantityScale) {
+      return;
+    }
+    const factor = (wanted, scale) => 10n ** BigInt(Math.max(0, wanted - scale));
+    const [perPrice, perQuantity] = [factor(priceScale, this.#priceScale), factor(quantityScale, this.#quantityScale)];
+    for (const [side, levels] of Object.entries(this.#sides)) {
+      this.#sides[side] = new Map([...levels].map(([price, quantity]) => [price * perPrice, quantity * perQuantity]));
+      this.#sorted[side] = null;
+    }
+    this.#priceScale = Math.max(priceScale, this.#priceScale);
+    this.#quantityScale = Math.max(quantityScale, this.#quantityScale);
   }
 }
 

@@ -1,4 +1,5 @@
 import { Refusal } from './api.js';
+import { parseJson } from './json.js';
 
 const FIRST_DELAY_MS = 500;
 const MAX_DELAY_MS = 10_000;
@@ -40,7 +41,7 @@ export class Channel {
       this.#listener.onState('open');
       this.#listener.onOpen();
     };
-    socket.onmessage = ({ data }) => this.#onMessage(JSON.parse(data));
+    socket.onmessage = ({ data }) => this.#onMessage(parseJson(data));
     socket.onclose = () => this.#onLost();
   }
 

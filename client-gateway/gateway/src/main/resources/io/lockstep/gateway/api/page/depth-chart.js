@@ -4,6 +4,8 @@ import { Plot, roundNumbers } from './plot.js';
 
 const AXIS_HEIGHT = 18;
 const LEVELS = 200;
+/** One order far from the best price would squeeze all others into a line. */
+const REACH_PERCENT = 10n;
 
 /** The cumulative depth of each side by price. */
 export class DepthChart {
@@ -42,9 +44,11 @@ export class DepthChart {
   }
 
   #points(levels) {
-    const { priceScale, quantityScale } = this.#market;
+    const { priceScale, quantityScale } = this.#book;
     let sum = 0n;
-    return levels.slice(0, LEVELS).map(([price, quantity]) => {
+    const best = levels[0]?.[0];
+    const isNear = ([price]) => (price > best ? price - best : best - price) * 100n <= best * REACH_PERCENT;
+    return levels.slice(0, LEVELS).filter(isNear).map(([price, quantity]) => {
       sum += quantity;
       return { price: toPixels(price, priceScale), sum: toPixels(sum, quantityScale) };
     });

@@ -1,5 +1,5 @@
 import { Account } from './account.js';
-import { BalancesPanel, OrdersPanel } from './account-panels.js';
+import { BalancesPanel, FillsPanel, OrdersPanel } from './account-panels.js';
 import { Api } from './api.js';
 import { BookPanel } from './book-panel.js';
 import { CandleChart, INTERVALS } from './candle-chart.js';
@@ -9,27 +9,33 @@ import { DepthChart } from './depth-chart.js';
 import { byId, element, setText } from './dom.js';
 import { Feed } from './feed.js';
 import { KeyPanel } from './key-panel.js';
+import { MarketSearch } from './market-search.js';
 import { readMarkets } from './markets.js';
 import { TapePanel } from './tape-panel.js';
 import { TicketPanel } from './ticket-panel.js';
 
 const STATES = { connecting: 'Connecting', open: 'Live', waiting: 'Not connected, trying again', closed: 'Closed' };
 const RETRY_MS = 2_000;
-/** The refresh interval: markets may be created, halted and opened while the page is open. */
-const MARKETS_MS = 60_000;
+/** The refresh interval of the selected market, whose status, tick and lot may change while the page is open. */
+const MARKET_MS = 3_000;
+/** The list of all markets may have megabytes. It is fetched again only for a search, and if it is this old. */
+const LIST_AGE_MS = 10_000;
+const LIST_TIMEOUT_MS = 60_000;
 
 const base = new URL('.', location.href);
 const socketUrl = (path) => new URL(path, base).href.replace(/^http/, 'ws');
 const api = new Api(base);
-const marketSelect = byId('market');
 const intervalSelect = byId('interval');
 
+const search = new MarketSearch(
+  byId('search'), ({ symbol }) => (location.hash = encodeURIComponent(symbol)), refreshMarkets);
 const ticket = new TicketPanel(byId('ticket'));
 const book = new BookPanel(byId('book'), (price) => ticket.setPrice(price));
 const depth = new DepthChart(byId('depth'));
 const tape = new TapePanel(byId('tape'));
 const candles = new CandleChart(byId('candles'), (timeMs) => feed.loadOlderCandles(timeMs));
 const orders = new OrdersPanel(byId('orders'));
+const fills = new FillsPanel(byId('fills'));
 const balances = new BalancesPanel(byId('balances'));
 
 const channel = new Channel(socketUrl('stream'), 'LIST_SUBSCRIPTIONS', {
@@ -53,6 +59,7 @@ const feed = new Feed(api, channel, {
 });
 
 let markets = [];
+let listedAtMs = 0;
 let market = null;
 let account = null;
 
@@ -72,14 +79,21 @@ function showStatus() {
 function showMarket() {
   const symbol = decodeURIComponent(location.hash.slice(1));
   market = markets.find((candidate) => candidate.symbol === symbol) ?? markets[0];
-  marketSelect.value = market.symbol;
+  search.show(market);
   setText(document.querySelector('[data-base]'), market.base);
   showStatus();
   showDay(null);
   tape.clear();
-  for (const panel of [ticket, book, depth, orders]) {
+  for (const panel of [ticket, orders, fills]) {
     panel.show(market);
   }
+  account?.showFills(market.symbol);
+  showMarketData();
+}
+
+function showMarketData() {
+  book.show(market);
+  depth.show(market);
   candles.show(market, intervalSelect.value);
   feed.show(market, intervalSelect.value);
 }
@@ -93,6 +107,8 @@ async function useSigner(signer) {
   }
   const opened = new Account(api, socketUrl('ws-api/v3'), signer, {
     onOrders: (open, ended) => orders.update(open, ended),
+    onFills: (changed) => fills.update(changed),
+    onFillsProblem: (text) => fills.tell(text),
     onBalances: (changed) => {
       balances.update(changed);
       ticket.showFree();
@@ -101,6 +117,7 @@ async function useSigner(signer) {
     onProblem: (text) => orders.tell(text),
   });
   account = opened;
+  account.showFills(market.symbol);
   useAccount();
   try {
     await opened.open();
@@ -112,17 +129,15 @@ async function useSigner(signer) {
 }
 
 function useAccount() {
-  for (const panel of [ticket, orders, balances]) {
+  for (const panel of [ticket, orders, fills, balances]) {
     panel.useAccount(account);
   }
 }
 
 async function loadMarkets() {
-  markets = readMarkets(await api.get('exchangeInfo'));
-  if (marketSelect.options.length !== markets.length) {
-    marketSelect.replaceChildren(...markets.map(({ symbol, base: asset, quote }) => (
-      element('option', { value: symbol, text: `${asset} / ${quote}`, selected: symbol === market?.symbol }))));
-  }
+  listedAtMs = Date.now();
+  markets = readMarkets(await api.get('exchangeInfo', {}, LIST_TIMEOUT_MS));
+  search.update(markets);
 }
 
 /** Retries until there is a market to show. */
@@ -140,16 +155,29 @@ async function start() {
   document.querySelector('main').hidden = false;
   showMarket();
   channel.open();
-  setInterval(refreshMarkets, MARKETS_MS);
+  setTimeout(followMarket, MARKET_MS);
 }
 
 async function refreshMarkets() {
-  try {
-    await loadMarkets();
-    market.status = markets.find(({ symbol }) => symbol === market.symbol).status;
-    showStatus();
-  } catch {
-    // The state of the connection tells already that something is wrong.
+  if (Date.now() - listedAtMs > LIST_AGE_MS) {
+    // The state of the connection tells already if something is wrong.
+    await loadMarkets().catch(() => {});
+  }
+}
+
+async function followMarket() {
+  const before = market;
+  const [latest] = await api.get('exchangeInfo', { symbol: before.symbol }).then(readMarkets, () => []);
+  setTimeout(followMarket, MARKET_MS);
+  if (!latest || market !== before) {
+    return;
+  }
+  market = latest;
+  markets = markets.map((listed) => (listed.symbol === latest.symbol ? latest : listed));
+  showStatus();
+  if (latest.tickSize !== before.tickSize || latest.stepSize !== before.stepSize) {
+    ticket.follow(latest);
+    showMarketData();
   }
 }
 
@@ -159,7 +187,6 @@ intervalSelect.addEventListener('change', () => {
   candles.show(market, intervalSelect.value);
   feed.showInterval(intervalSelect.value);
 });
-marketSelect.addEventListener('change', () => (location.hash = encodeURIComponent(marketSelect.value)));
 addEventListener('hashchange', showMarket);
 addEventListener('online', () => {
   channel.hurry();

@@ -1,24 +1,19 @@
 import { floorTo, group, multiply, quantityFor, readAmount, trim } from './decimal.js';
 import { setText } from './dom.js';
+import { isGiven, isShown, OrderFields, readField, showField, TYPES } from './order-fields.js';
 
-/** Fields that each type of order has besides its quantity. */
-const FIELDS = {
-  LIMIT: ['price', 'timeInForce'],
-  LIMIT_MAKER: ['price'],
-  MARKET: [],
-  STOP_LOSS: ['stopPrice'],
-  STOP_LOSS_LIMIT: ['stopPrice', 'price', 'timeInForce'],
-  TAKE_PROFIT: ['stopPrice'],
-  TAKE_PROFIT_LIMIT: ['stopPrice', 'price', 'timeInForce'],
-};
-const NAMES = { price: 'Price', stopPrice: 'Stop price', quantity: 'Quantity', total: 'Total' };
-const NO_SUCH_ORDER = -2013;
+/** The error codes for an unknown order and an unknown list. */
+const NOT_FOUND = new Set([-2013, -2018]);
 const QUESTIONS = 5;
 
-/** The order ticket. */
+/** The order ticket, for single orders and for lists. */
 export class TicketPanel {
   #form;
   #message;
+  #first;
+  #pending;
+  #profit;
+  #loss;
   #market = null;
   #account = null;
   #isSending = false;
@@ -30,28 +25,43 @@ export class TicketPanel {
     this.#questionPauseMs = questionPauseMs;
     this.#form = form;
     this.#message = form.querySelector('output');
+    this.#first = new OrderFields(form, '', TYPES);
+    this.#pending = new OrderFields(form.querySelector('.pending'), 'pending', TYPES.filter((type) => type !== 'OCO'));
+    this.#profit = new OrderFields(
+      form.querySelector('.profit'), 'profit', ['LIMIT_MAKER', 'TAKE_PROFIT_LIMIT', 'TAKE_PROFIT']);
+    this.#loss = new OrderFields(form.querySelector('.loss'), 'loss', ['STOP_LOSS', 'STOP_LOSS_LIMIT']);
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       this.#send();
     });
     form.addEventListener('input', (event) => this.#onInput(event.target));
+    form.addEventListener('change', ({ target }) => target.options && this.#onInput(target));
     form.addEventListener('click', (event) => {
       if (event.target.dataset.percent) {
         this.#take(event.target.dataset.percent);
+      } else if (event.target.type === 'submit' && event.detail > 1) {
+        // The first order may be answered between the two clicks of a double click.
+        event.preventDefault();
       }
     });
     this.#arrange();
   }
 
   show(market) {
-    this.#market = market;
-    for (const name of Object.keys(NAMES)) {
-      this.#field(name).value = '';
+    for (const field of this.#form.querySelectorAll('[inputmode=decimal]')) {
+      field.value = '';
     }
+    this.#tell('');
+    this.follow(market);
+  }
+
+  /** Takes new rules of the same market, and keeps what the user has typed. */
+  follow(market) {
+    this.#market = market;
     for (const node of this.#form.querySelectorAll('[data-asset]')) {
       node.textContent = market[node.dataset.asset];
     }
-    this.#tell('');
+    setText(this.#form.querySelector('.rules'), `Tick ${market.tickSize}, lot ${market.stepSize}`);
     this.#arrange();
   }
 
@@ -77,7 +87,7 @@ export class TicketPanel {
   }
 
   get #type() {
-    return this.#field('type').value;
+    return this.#first.type;
   }
 
   get #isBuy() {
@@ -88,20 +98,43 @@ export class TicketPanel {
     return this.#isBuy ? this.#market.quote : this.#market.base;
   }
 
+  /** What is placed when the first order has filled: '', 'ORDER' or 'PAIR'. */
+  get #then() {
+    return this.#has('then') ? this.#field('then').value : '';
+  }
+
+  get #canSellProceeds() {
+    return this.#isBuy && this.#field('pendingSide').value === 'SELL';
+  }
+
+  /** Whether the total can size the order in place of the quantity. */
+  get #canGoByTotal() {
+    const isStop = this.#type === 'STOP_LOSS' || this.#type === 'TAKE_PROFIT';
+    return this.#type === 'MARKET' || (isStop && this.#isBuy && !isGiven(this.#field('trailingDelta')));
+  }
+
   #field(name) {
     return this.#form.elements[name];
   }
 
   #has(name) {
-    return FIELDS[this.#type].includes(name);
+    return isShown(this.#field(name));
   }
 
   /** Shows the order type's fields, and labels the button with its action. */
   #arrange() {
-    for (const name of ['price', 'stopPrice', 'timeInForce']) {
-      this.#field(name).closest('label').hidden = !this.#has(name);
-    }
-    this.#field('total').closest('label').hidden = !this.#has('price') && this.#type !== 'MARKET';
+    showField(this.#field('then'), this.#type === 'LIMIT' || this.#type === 'LIMIT_MAKER');
+    const then = this.#then;
+    const hasPair = this.#type === 'OCO' || then === 'PAIR';
+    this.#form.querySelector('.then').hidden = !then;
+    this.#form.querySelector('.pending').hidden = then !== 'ORDER';
+    this.#form.querySelector('.profit').hidden = this.#form.querySelector('.loss').hidden = !hasPair;
+    this.#first.arrange(then !== '');
+    [this.#pending, this.#profit, this.#loss].forEach((fields) => fields.arrange(true));
+    this.#field('pendingQuantity').placeholder = this.#canSellProceeds ? 'all that is bought' : '';
+    showField(this.#field('total'), this.#has('price') || this.#canGoByTotal);
+    showField(this.#field('cap'), this.#type === 'MARKET' && !isGiven(this.#field('total')));
+    this.#field('cap').closest('label').firstChild.textContent = this.#isBuy ? 'Pay at most ' : 'Get at least ';
     const button = this.#form.querySelector('[type=submit]');
     button.className = this.#isBuy ? 'buy' : 'sell';
     if (this.#market) {
@@ -112,22 +145,29 @@ export class TicketPanel {
 
   #onInput(field) {
     field.removeAttribute('aria-invalid');
-    if (field.name === 'type' || field.name === 'side') {
-      this.#arrange();
+    if (field.name === 'side') {
+      this.#field('pendingSide').value = this.#isBuy ? 'SELL' : 'BUY';
     }
+    this.#arrange();
     const [quantity, total] = [this.#field('quantity'), this.#field('total')];
-    if (this.#type === 'MARKET') {
-      // Either says how much; both would be another order.
-      if (field === quantity || field === total) {
-        (field === quantity ? total : quantity).value = '';
-      }
-      return;
+    if (this.#has('price')) {
+      this.#multiply(field, quantity, total);
+    } else if (field === total) {
+      // Either sizes the order. The total of a limit order is not carried over, because the quantity was meant.
+      quantity.value = '';
+    } else if (field === quantity || isGiven(quantity)) {
+      total.value = '';
     }
+    this.#arrange();
+  }
+
+  /** Keeps the total at price times quantity. */
+  #multiply(field, quantity, total) {
     try {
       if (field === total) {
         quantity.value = trim(
           quantityFor(readAmount(total.value), readAmount(this.#field('price').value), this.#market.stepSize));
-      } else if (this.#has('price')) {
+      } else {
         total.value = trim(multiply(readAmount(this.#field('price').value), readAmount(quantity.value)));
       }
     } catch {
@@ -144,9 +184,9 @@ export class TicketPanel {
     }
     const free = this.#account.free(this.#spent);
     const share = multiply(multiply(free, percent), '0.01');
-    const isTotal = this.#isBuy && !this.#field('total').closest('label').hidden;
+    const isTotal = this.#isBuy && this.#has('total');
     if (this.#isBuy && !isTotal) {
-      this.#tell('What this order will cost is not known before its stop price is reached.', true);
+      this.#tell('The price of this order is not known yet, so type its quantity.', true);
       return;
     }
     const unit = isTotal ? free.replace(/[1-9]/g, '0').replace(/0$/, '1') : this.#market.stepSize;
@@ -155,28 +195,41 @@ export class TicketPanel {
     this.#onInput(field);
   }
 
-  #read(name) {
-    const field = this.#field(name);
-    try {
-      return readAmount(field.value, NAMES[name]);
-    } catch (problem) {
-      field.setAttribute('aria-invalid', 'true');
-      field.focus();
-      throw problem;
+  #readSize() {
+    if (this.#canGoByTotal && isGiven(this.#field('total'))) {
+      return { quoteOrderQty: readField(this.#field('total')) };
     }
+    const quantity = readField(this.#field('quantity'));
+    return isGiven(this.#field('cap')) ? { quantity, quoteOrderQty: readField(this.#field('cap')) } : { quantity };
   }
 
-  #readOrder() {
-    const order = { symbol: this.#market.symbol, side: this.#field('side').value, type: this.#type };
-    for (const name of FIELDS[this.#type]) {
-      order[name] = name === 'timeInForce' ? this.#field(name).value : this.#read(name);
+  /** A seller takes the profit above the market price, and a buyer below it. */
+  #readPair(side, above, below) {
+    const [profit, loss] = side === 'SELL' ? [above, below] : [below, above];
+    return { ...this.#profit.read(profit), ...this.#loss.read(loss) };
+  }
+
+  /** The route and the parameters. */
+  #readRequest() {
+    const side = this.#field('side').value;
+    if (this.#type === 'OCO') {
+      return ['orderList/oco', { side, ...this.#readSize(), ...this.#readPair(side, 'above', 'below') }];
     }
-    if (this.#type === 'MARKET' && this.#field('total').value.trim() !== '') {
-      order.quoteOrderQty = this.#read('total');
-    } else {
-      order.quantity = this.#read('quantity');
+    if (!this.#then) {
+      return ['order', { side, ...this.#first.read(), ...this.#readSize() }];
     }
-    return order;
+    const pendingSide = this.#field('pendingSide').value;
+    const pendingQuantity = this.#field('pendingQuantity');
+    const sellsProceeds = this.#canSellProceeds && !isGiven(pendingQuantity);
+    const isPair = this.#then === 'PAIR';
+    return [`orderList/${sellsProceeds ? 'opo' : 'oto'}${isPair ? 'co' : ''}`, {
+      workingSide: side,
+      ...this.#first.read('working'),
+      workingQuantity: readField(this.#field('quantity')),
+      pendingSide,
+      ...(sellsProceeds ? {} : { pendingQuantity: readField(pendingQuantity) }),
+      ...(isPair ? this.#readPair(pendingSide, 'pendingAbove', 'pendingBelow') : this.#pending.read('pending')),
+    }];
   }
 
   async #send() {
@@ -190,7 +243,7 @@ export class TicketPanel {
       if (!this.#account) {
         throw new Error('Connect a key first.');
       }
-      await this.#place(this.#readOrder());
+      await this.#place(...this.#readRequest());
     } catch (problem) {
       this.#tell(problem.message, true);
     } finally {
@@ -199,31 +252,35 @@ export class TicketPanel {
     }
   }
 
-  async #place(order) {
+  async #place(path, terms) {
+    const market = this.#market;
+    const isList = path !== 'order';
+    const order = { symbol: market.symbol, ...terms, newOrderRespType: 'RESULT' };
     const text = JSON.stringify(order);
     const id = this.#unsure?.text === text ? this.#unsure.id : crypto.randomUUID();
+    const tell = (placed) => this.#tell(isList ? listText(placed) : orderText(placed, market));
     this.#unsure = null;
     this.#tell('Sending …');
     try {
-      this.#tellOrder(await this.#account.place({ ...order, newClientOrderId: id, newOrderRespType: 'RESULT' }));
+      tell(await this.#account.place({ ...order, [isList ? 'listClientOrderId' : 'newClientOrderId']: id }, path));
     } catch (refusal) {
       if (!refusal.isOutcomeUnknown) {
         throw refusal;
       }
       this.#unsure = { text, id };
       this.#tell(`${refusal.message} Asking what became of the order …`, true);
-      this.#tellOrder(await this.#ask(order.symbol, id));
+      tell(await this.#ask(id, () => (isList ? this.#account.findList(id) : this.#account.find(market.symbol, id))));
       this.#unsure = null;
     }
   }
 
-  async #ask(symbol, id) {
+  async #ask(id, find) {
     for (let question = 1; question <= QUESTIONS; question++) {
       await new Promise((resolve) => setTimeout(resolve, question * this.#questionPauseMs));
       try {
-        return await this.#account.find(symbol, id);
+        return await find();
       } catch (refusal) {
-        if (refusal.code === NO_SUCH_ORDER && question === QUESTIONS) {
+        if (NOT_FOUND.has(refusal.code) && question === QUESTIONS) {
           throw new Error(`The order ${id} has not arrived yet. Sending it again unchanged places it once.`);
         }
       }
@@ -231,16 +288,20 @@ export class TicketPanel {
     throw new Error(`Nobody knows yet whether the order ${id} was placed. Sending it again unchanged places it once.`);
   }
 
-  #tellOrder({ side, origQty, executedQty, cummulativeQuoteQty, status }) {
-    const { base, quote } = this.#market;
-    const wanted = /[1-9]/.test(origQty) ? ` ${group(trim(origQty))}` : '';
-    const filled = /[1-9]/.test(executedQty) ?
-      `${group(trim(executedQty))} ${base} for ${group(trim(cummulativeQuoteQty))} ${quote}` : 'nothing filled yet';
-    this.#tell(`${side}${wanted} ${base}: ${status}, ${filled}.`);
-  }
-
   #tell(text, isProblem = false) {
     setText(this.#message, text);
     this.#message.classList.toggle('problem', isProblem);
   }
+}
+
+function orderText({ side, origQty, executedQty, cummulativeQuoteQty, status }, { base, quote }) {
+  const wanted = /[1-9]/.test(origQty) ? ` ${group(trim(origQty))}` : '';
+  const filled = /[1-9]/.test(executedQty) ?
+    `${group(trim(executedQty))} ${base} for ${group(trim(cummulativeQuoteQty))} ${quote}` :
+    `nothing filled${status === 'NEW' ? ' yet' : ''}`;
+  return `${side}${wanted} ${base}: ${status}, ${filled}.`;
+}
+
+function listText({ orderListId, orders, listOrderStatus }) {
+  return `List ${orderListId} of ${orders.length} orders: ${listOrderStatus}.`;
 }
