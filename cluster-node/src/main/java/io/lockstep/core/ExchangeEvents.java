@@ -4,6 +4,8 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -59,6 +61,18 @@ public interface ExchangeEvents
 
     /** The limits on open orders changed. Instrument id 0 stands for the limits over all instruments. */
     default void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+    }
+
+    default void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
+    {
+    }
+
+    default void onApiKeyRevoked(final ApiKeyState key)
+    {
+    }
+
+    default void onListenKeyChanged(final ApiKeyState key)
     {
     }
 

@@ -28,6 +28,7 @@ final class ExchangeState
     final DeadMansSwitches countdowns = new DeadMansSwitches(ubs, ExchangeLimits.MAX_COUNTDOWNS);
     final OrderRateLimiter orderRates = new OrderRateLimiter();
     final OrderCountLimiter orderCounts = new OrderCountLimiter(memory, lists);
+    final ApiKeyTable apiKeys = new ApiKeyTable();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
     /** Identifies the event chain; 0 before genesis. */

@@ -17,10 +17,13 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -54,6 +57,7 @@ public final class ExchangeStateMachine
     private final InstrumentStatusHandler instruments;
     private final MoneyCommandHandler money;
     private final AdminCommandHandler administration;
+    private final ApiKeyHandler apiKeys;
     private final CommandPrefetcher prefetcher = new CommandPrefetcher(state);
 
     public ExchangeStateMachine(final ExchangeEvents events)
@@ -65,6 +69,7 @@ public final class ExchangeStateMachine
         trailingStops = new TrailingStopHandler(state, engine, orders, events, outcome);
         bulkCancels = new BulkCancelHandler(state, engine, events, outcome);
         instruments = new InstrumentStatusHandler(state, engine, bulkCancels, events, outcome);
+        apiKeys = new ApiKeyHandler(state, events, outcome);
         money = new MoneyCommandHandler(state, events, outcome);
         administration = new AdminCommandHandler(state, bulkCancels, events, outcome);
     }
@@ -398,6 +403,34 @@ public final class ExchangeStateMachine
         return begin() ? administration.setOrderLimits(instrumentId, limits) : outcome;
     }
 
+    /**
+     * Stores a new or changed API key.
+     *
+     * @param action null for an unknown enum code.
+     * @param key its version is the one to replace, or for RESTORE the one to set.
+     */
+    public CommandOutcome putApiKey(final ApiKeyAction action, final ApiKeyState key)
+    {
+        return begin() ? apiKeys.put(action, key) : outcome;
+    }
+
+    /** Revokes an API key for good, even an unknown one. The command is a duplicate if the key is revoked. */
+    public CommandOutcome revokeApiKey(final long digestHigh, final long digestLow)
+    {
+        return begin() ? apiKeys.revoke(digestHigh, digestLow) : outcome;
+    }
+
+    /**
+     * Opens, renews or closes a listen key.
+     *
+     * @param action null for an unknown enum code.
+     * @param key has the API key's digest, account and version, and the time at which the listen key was opened.
+     */
+    public CommandOutcome changeListenKey(final ListenKeyAction action, final ApiKeyState key)
+    {
+        return begin() ? apiKeys.changeListenKey(action, key) : outcome;
+    }
+
     /** Transfers between two accounts. The outcome has the payer's resulting balance. */
     public CommandOutcome transfer(final MoneyCommand command)
     {
@@ -503,11 +536,11 @@ public final class ExchangeStateMachine
         return prefetcher;
     }
 
-    /** Returns the off-heap bytes used by the records of accounts, balances, orders and transfers. */
+    /** Returns the off-heap bytes used by the records of accounts, balances, orders, transfers and API keys. */
     public long recordBytes()
     {
         return state.ubs.recordBytes() + state.memory.recordBytes() + state.orders.closed().recordBytes() +
-            state.transfers.recordBytes();
+            state.transfers.recordBytes() + state.apiKeys.recordBytes();
     }
 
     public int openOrderCount()

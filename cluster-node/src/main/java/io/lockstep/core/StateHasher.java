@@ -5,6 +5,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.OrderLimits;
@@ -143,6 +144,18 @@ final class StateHasher implements StateVisitor
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
         mix(11).mix(accountId).mix(instrumentId).mix(deadlineNs);
+    }
+
+    @Override
+    public void onApiKey(final ApiKeyState key)
+    {
+        mix(39).mix(key.digestHigh).mix(key.digestLow).mix(key.accountId).mix(key.version).mix(key.issuedTimeNs)
+            .mix(key.listenOpenedTimeNs).mix(key.listenExpireTimeNs).mix(key.permissions).mix(key.name.hash())
+            .mix(key.issuedBy.hash()).mix(key.sealedLength);
+        for (int i = 0; i < key.sealedWords(); i++)
+        {
+            mix(key.sealed[i]);
+        }
     }
 
     @Override

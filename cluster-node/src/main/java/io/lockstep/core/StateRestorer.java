@@ -8,6 +8,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.ExchangeLimits;
@@ -306,6 +307,14 @@ public final class StateRestorer
         final int accountIndex = ubs.accountIndex(accountId);
         Invariants.require(UBSCore.NO_ACCOUNT != accountIndex, "a restored countdown has an account");
         state.countdowns.set(accountIndex, instrumentId, deadlineNs);
+    }
+
+    public void apiKey(final ApiKeyState key)
+    {
+        Invariants.require(key.sealedLength <= ApiKeyState.MAX_SEALED_LENGTH, "a restored API key has a valid length");
+        Invariants.require(
+            ApiKeyTable.NONE == state.apiKeys.find(key.digestHigh, key.digestLow), "a restored API key is new");
+        state.apiKeys.add(key);
     }
 
     public void orderLimits(final int instrumentId, final OrderLimits limits)

@@ -4,6 +4,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
@@ -76,6 +77,9 @@ public interface StateVisitor
 
     /** Called for each dead man's switch, earliest deadline first. Instrument id 0 stands for all instruments. */
     void onCountdown(long accountId, int instrumentId, long deadlineNs);
+
+    /** Called for each API key, even a revoked one, oldest first. */
+    void onApiKey(ApiKeyState key);
 
     /** Called in instrument id order for the limits that are set. Id 0 stands for those over all instruments. */
     void onOrderLimits(int instrumentId, OrderLimits limits);

@@ -10,6 +10,7 @@ import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.order.ClosedOrders;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
@@ -83,10 +84,20 @@ final class StateWalker
         visitFees(visitor);
         visitLists(visitor);
         visitCountdowns(visitor);
+        visitApiKeys(visitor);
         visitOrderLimits(visitor);
         if (state.orderRates.isOn())
         {
             visitOrderRates(accounts, visitor);
+        }
+    }
+
+    private void visitApiKeys(final StateVisitor visitor)
+    {
+        final ApiKeyState key = new ApiKeyState();
+        for (int number = 1; number <= state.apiKeys.size(); number++)
+        {
+            visitor.onApiKey(state.apiKeys.read(number, key));
         }
     }
 

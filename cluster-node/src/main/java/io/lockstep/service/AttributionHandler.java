@@ -1,8 +1,10 @@
 package io.lockstep.service;
 
+import io.lockstep.core.types.Name;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
 import io.lockstep.sbe.event.CommandAttributedEncoder;
+import io.lockstep.service.codec.AsciiFields;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -13,6 +15,7 @@ import org.agrona.MutableDirectBuffer;
 final class AttributionHandler
 {
     private final CommandAttributedEncoder commandAttributed = new CommandAttributedEncoder();
+    private final Name requestedBy = new Name();
     private final CommandContext command;
     private final EventPublisher events;
     private DirectBuffer source;
@@ -35,29 +38,23 @@ final class AttributionHandler
         body = decoder.body();
         final RejectCode code = decoder.unwrap(buffer);
         command.templateId = decoder.templateId();
-        return isName(buffer, body + AttributedCommandDecoder.requestedByEncodingOffset()) ? code :
-            RejectCode.MALFORMED_MESSAGE;
+        AsciiFields.get(buffer, body + AttributedCommandDecoder.requestedByEncodingOffset(), requestedBy);
+        return !requestedBy.isEmpty() && requestedBy.isWellFormed() ? code : RejectCode.MALFORMED_MESSAGE;
     }
 
-    /** Whether the field holds at least one printable character, followed only by zero padding. */
-    private static boolean isName(final DirectBuffer buffer, final int offset)
+    /** Forgets the last command's requester. */
+    void clear()
     {
-        int length = 0;
-        while (length < AttributedCommandDecoder.requestedByLength() && isPrintable(buffer.getByte(offset + length)))
+        if (!requestedBy.isEmpty())
         {
-            length++;
+            requestedBy.clear();
         }
-        boolean isPadded = length > 0;
-        for (int i = length; i < AttributedCommandDecoder.requestedByLength(); i++)
-        {
-            isPadded &= 0 == buffer.getByte(offset + i);
-        }
-        return isPadded;
     }
 
-    private static boolean isPrintable(final byte character)
+    /** The current command's requester; empty if the command is not attributed. */
+    Name requestedBy()
     {
-        return character >= ' ' && character <= '~';
+        return requestedBy;
     }
 
     /** Emits the CommandAttributed event. It must precede the command's own events. */

@@ -8,6 +8,7 @@ import io.lockstep.sbe.client.BalanceQueryDecoder;
 import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.CancelOrderListDecoder;
+import io.lockstep.sbe.client.ChangeListenKeyDecoder;
 import io.lockstep.sbe.client.CompleteWithdrawalDecoder;
 import io.lockstep.sbe.client.CreateAccountDecoder;
 import io.lockstep.sbe.client.CreateAssetDecoder;
@@ -27,8 +28,10 @@ import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
+import io.lockstep.sbe.client.PutApiKeyDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
@@ -121,6 +124,12 @@ enum CommandKind
         CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.CASHIER, Role.ADMIN),
     REJECT_REQUEST(CommandKind.LEVEL_5, RejectRequestDecoder.TEMPLATE_ID, RejectRequestDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.GATEWAY),
+    PUT_API_KEY(CommandKind.LEVEL_7, PutApiKeyDecoder.TEMPLATE_ID, PutApiKeyDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.ADMIN),
+    REVOKE_API_KEY(CommandKind.LEVEL_7, RevokeApiKeyDecoder.TEMPLATE_ID, RevokeApiKeyDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.ADMIN),
+    CHANGE_LISTEN_KEY(CommandKind.LEVEL_7, ChangeListenKeyDecoder.TEMPLATE_ID, ChangeListenKeyDecoder.BLOCK_LENGTH,
+        ChangeListenKeyDecoder.accountIdEncodingOffset(), Role.GATEWAY),
     STATE_HASH_REQUEST(StateHashRequestDecoder.TEMPLATE_ID, StateHashRequestDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
     SETTLEMENT_ACK(SettlementAckDecoder.TEMPLATE_ID, SettlementAckDecoder.BLOCK_LENGTH,

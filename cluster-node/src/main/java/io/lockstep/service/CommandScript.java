@@ -9,6 +9,7 @@ import io.lockstep.sbe.client.BalanceQueryEncoder;
 import io.lockstep.sbe.client.CancelAllAfterEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
+import io.lockstep.sbe.client.ChangeListenKeyEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.CreateAssetEncoder;
@@ -29,8 +30,10 @@ import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
+import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.RevokeApiKeyEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
@@ -42,10 +45,12 @@ import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.AccountStatus;
+import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.common.ListenKeyAction;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderType;
@@ -89,7 +94,7 @@ final class CommandScript
     private static final int TRAILING_BPS = 100;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(1024));
+    private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(2048));
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final MessageHeaderDecoder written = new MessageHeaderDecoder();
     private int offset;
@@ -127,6 +132,11 @@ final class CommandScript
             new Step("halt", () -> new HaltTradingEncoder().wrapAndApplyHeader(buffer, 0, header)),
             new Step("resume", () -> new SetInstrumentStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(INSTRUMENT).instrumentStatus(InstrumentStatus.TRADING)),
+            new Step("API key", () -> new PutApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .accountId(MAKER).action(ApiKeyAction.IMPORT).name("scratch").sealedBytes(1)),
+            new Step("listen key", () -> new ChangeListenKeyEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .accountId(MAKER).keyVersion(1).action(ListenKeyAction.OPEN)),
+            new Step("revocation", () -> new RevokeApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header)),
             new Step("state hash", () -> new StateHashRequestEncoder().wrapAndApplyHeader(buffer, 0, header)));
     }
 

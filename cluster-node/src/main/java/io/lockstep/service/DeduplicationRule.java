@@ -126,6 +126,8 @@ record DeduplicationRule(Scope scope, int requestTimeOffset, int requestIdOffset
             case CREATE_ACCOUNT, UPDATE_ACCOUNT, CREATE_ASSET, CREATE_INSTRUMENT, SET_INSTRUMENT_STATUS, HALT_TRADING,
                 SET_FEES, SET_ORDER_RATES, SET_ORDER_LIMITS ->
                 new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
+            case PUT_API_KEY, REVOKE_API_KEY, CHANGE_LISTEN_KEY ->
+                new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
             case REJECT_REQUEST -> new DeduplicationRule(Scope.KEY, ABSENT, ABSENT);
             case ORDER_QUERY, BALANCE_QUERY, GENESIS, GENESIS_AT_LEVEL, SET_FEATURE_LEVEL, STATE_HASH_REQUEST,
                 SETTLEMENT_ACK, ATTRIBUTED_COMMAND, IDEMPOTENT_COMMAND, ORDER_OPTIONS ->

@@ -8,6 +8,8 @@ import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderLimits;
@@ -27,6 +29,8 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
+import io.lockstep.sbe.event.ApiKeyChangedEncoder;
+import io.lockstep.sbe.event.ApiKeyRevokedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
 import io.lockstep.sbe.event.CancelRequestedEncoder;
@@ -35,6 +39,7 @@ import io.lockstep.sbe.event.FeesChangedEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
 import io.lockstep.sbe.event.InstrumentCreatedEncoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedEncoder;
+import io.lockstep.sbe.event.ListenKeyChangedEncoder;
 import io.lockstep.sbe.event.OrderAcceptedEncoder;
 import io.lockstep.sbe.event.OrderClosedEncoder;
 import io.lockstep.sbe.event.OrderFollowingEncoder;
@@ -56,6 +61,7 @@ import io.lockstep.sbe.event.TradeEncoder;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.EventLayoutCheck;
 import io.lockstep.service.codec.EventWordPacker;
+import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.codec.WireValues;
 
 import static io.lockstep.service.codec.EventWordPacker.join;
@@ -86,6 +92,9 @@ final class EventEncoder implements ExchangeEvents
     private final OrderReducedEncoder orderReduced = new OrderReducedEncoder();
     private final OrderRenamedEncoder orderRenamed = new OrderRenamedEncoder();
     private final OrderLimitsChangedEncoder orderLimitsChanged = new OrderLimitsChangedEncoder();
+    private final ApiKeyChangedEncoder apiKeyChanged = new ApiKeyChangedEncoder();
+    private final ApiKeyRevokedEncoder apiKeyRevoked = new ApiKeyRevokedEncoder();
+    private final ListenKeyChangedEncoder listenKeyChanged = new ListenKeyChangedEncoder();
     private final OrderOptionsSetEncoder orderOptionsSet = new OrderOptionsSetEncoder();
     private final OrderPeggedEncoder orderPegged = new OrderPeggedEncoder();
     private final CancelRequestedEncoder cancelRequested = new CancelRequestedEncoder();
@@ -262,6 +271,49 @@ final class EventEncoder implements ExchangeEvents
             .maxIcebergOrders(limits.maxIcebergOrders())
             .maxOrderLists(limits.maxOrderLists())
             .maxAmendments(limits.maxAmendments());
+    }
+
+    @Override
+    public void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
+    {
+        final int body = openInBuffer(ApiKeyChangedEncoder.TEMPLATE_ID, ApiKeyChangedEncoder.BLOCK_LENGTH);
+        apiKeyChanged.wrap(events.buffer(), body)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .accountId(key.accountId)
+            .keyVersion(key.version)
+            .issuedTimeNs(key.issuedTimeNs)
+            .permissions(key.permissions)
+            .sealedBytes(key.sealedLength)
+            .action(io.lockstep.sbe.common.ApiKeyAction.get((short)action.code()))
+            .reserved((short)0);
+        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.nameEncodingOffset(), key.name);
+        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.issuedByEncodingOffset(), key.issuedBy);
+        SealedFields.put(
+            events.buffer(), body + ApiKeyChangedEncoder.sealedKeyEncodingOffset(),
+            ApiKeyChangedEncoder.sealedKeyLength(), key);
+    }
+
+    @Override
+    public void onApiKeyRevoked(final ApiKeyState key)
+    {
+        final int body = openInBuffer(ApiKeyRevokedEncoder.TEMPLATE_ID, ApiKeyRevokedEncoder.BLOCK_LENGTH);
+        apiKeyRevoked.wrap(events.buffer(), body)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .accountId(key.accountId);
+        AsciiFields.put(events.buffer(), body + ApiKeyRevokedEncoder.nameEncodingOffset(), key.name);
+    }
+
+    @Override
+    public void onListenKeyChanged(final ApiKeyState key)
+    {
+        final int body = openInBuffer(ListenKeyChangedEncoder.TEMPLATE_ID, ListenKeyChangedEncoder.BLOCK_LENGTH);
+        listenKeyChanged.wrap(events.buffer(), body)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .openedTimeNs(key.listenOpenedTimeNs)
+            .expireTimeNs(key.listenExpireTimeNs);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -112,6 +114,27 @@ final class EventFanOut implements ExchangeEvents
     {
         first.onOrderLimitsChanged(instrumentId, limits);
         second.onOrderLimitsChanged(instrumentId, limits);
+    }
+
+    @Override
+    public void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
+    {
+        first.onApiKeyChanged(key, action);
+        second.onApiKeyChanged(key, action);
+    }
+
+    @Override
+    public void onApiKeyRevoked(final ApiKeyState key)
+    {
+        first.onApiKeyRevoked(key);
+        second.onApiKeyRevoked(key);
+    }
+
+    @Override
+    public void onListenKeyChanged(final ApiKeyState key)
+    {
+        first.onListenKeyChanged(key);
+        second.onListenKeyChanged(key);
     }
 
     @Override

@@ -80,6 +80,7 @@ final class IngressAdapter
     private final CommandDecoder decoder = new CommandDecoder();
     private final OrderCommandDecoder messages = new OrderCommandDecoder();
     private final AccountIngress accounts;
+    private final ApiKeyIngress apiKeys;
     private final AttributionHandler attribution;
     private final Deduplicator deduplicator;
     private final CommandContext command;
@@ -104,6 +105,7 @@ final class IngressAdapter
         this.replies = replies;
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options());
         this.accounts = new AccountIngress(core, events, replies, deduplicator);
+        this.apiKeys = new ApiKeyIngress(core);
         this.attribution = new AttributionHandler(command, events);
     }
 
@@ -153,6 +155,7 @@ final class IngressAdapter
             code = checkLevel(key.wrapEnvelope(decoder, buffer));
             command.templateId = decoder.templateId();
         }
+        attribution.clear();
         isAttributed = RejectCode.NONE == code && CommandKind.ATTRIBUTED_COMMAND == decoder.kind();
         if (isAttributed)
         {
@@ -338,8 +341,18 @@ final class IngressAdapter
                 break;
 
             default:
-                accounts.dispatch(decoder, buffer, body);
+                dispatchAccountsAndKeys(buffer, body);
                 break;
+        }
+    }
+
+    private void dispatchAccountsAndKeys(final DirectBuffer buffer, final int body)
+    {
+        switch (decoder.kind())
+        {
+            case PUT_API_KEY, REVOKE_API_KEY, CHANGE_LISTEN_KEY ->
+                answer(apiKeys.apply(decoder, buffer, attribution.requestedBy()));
+            default -> accounts.dispatch(decoder, buffer, body);
         }
     }
 

@@ -276,7 +276,7 @@ class AllocationTest
         return order;
     }
 
-    private static final class Counting implements ExchangeEvents
+    static final class Counting implements ExchangeEvents
     {
         long count;
 

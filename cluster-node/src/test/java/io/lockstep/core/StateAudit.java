@@ -7,6 +7,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -339,6 +340,12 @@ public final class StateAudit implements StateVisitor
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
         assertTrue(deadlineNs > machine.nowNs(), "a countdown that has ended is gone");
+    }
+
+    @Override
+    public void onApiKey(final ApiKeyState key)
+    {
+        assertTrue(key.isRevoked() || !key.name.isEmpty(), "a valid API key has a name");
     }
 
     @Override

@@ -10,17 +10,22 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceQueryEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
+import io.lockstep.sbe.client.ChangeListenKeyEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.GenesisEncoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
+import io.lockstep.sbe.client.RevokeApiKeyEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
+import io.lockstep.sbe.common.ApiKeyAction;
+import io.lockstep.sbe.common.ListenKeyAction;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
@@ -137,7 +142,20 @@ class MalformedMessageTest
         new SettlementAckEncoder().wrapAndApplyHeader(new UnsafeBuffer(ack), 0, new MessageHeaderEncoder())
             .eventSeq(2).position(64);
         messages.put(SettlementAckEncoder.TEMPLATE_ID, ack);
+        putKeyCommands(messages, wire);
         return messages;
+    }
+
+    private static void putKeyCommands(final Map<Integer, byte[]> messages, final CommandWire wire)
+    {
+        final MessageHeaderEncoder header = new MessageHeaderEncoder();
+        put(messages, wire, HEADER + new PutApiKeyEncoder().wrapAndApplyHeader(wire.buffer, 0, header)
+            .accountId(0).keyVersion(0).action(ApiKeyAction.CREATE).name("key").sealedBytes(1)
+            .putSealedKey(new byte[1], 0, 1).encodedLength());
+        put(messages, wire, HEADER + new ChangeListenKeyEncoder().wrapAndApplyHeader(wire.buffer, 0, header)
+            .action(ListenKeyAction.OPEN).encodedLength());
+        put(messages, wire,
+            HEADER + new RevokeApiKeyEncoder().wrapAndApplyHeader(wire.buffer, 0, header).encodedLength());
     }
 
     private static void put(final Map<Integer, byte[]> messages, final CommandWire wire, final int length)

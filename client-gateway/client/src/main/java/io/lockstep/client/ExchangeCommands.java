@@ -52,7 +52,7 @@ import java.util.function.ToLongFunction;
  * {@link #setFees}, {@link #setOrderRates} or {@link #setOrderLimits} awaits its response, further calls of these four
  * methods and of {@link #haltTrading} are back pressured.
  */
-public abstract class ExchangeCommands
+public abstract class ExchangeCommands extends ApiKeyCommands
 {
     /** The request time for the first attempt of a money movement: the client uses its current time. */
     public static final long NOW = 0;
@@ -68,6 +68,7 @@ public abstract class ExchangeCommands
 
     ExchangeCommands(final Conversation tracker, final EpochNanoClock epochNanoClock)
     {
+        super(tracker);
         this.tracker = tracker;
         this.epochNanoClock = epochNanoClock;
         this.orders = new OrderEncoder(tracker);

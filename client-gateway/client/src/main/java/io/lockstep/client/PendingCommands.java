@@ -14,7 +14,7 @@ final class PendingCommands
 {
     static final int NULL_SLOT = -1;
     /** Fits the longest command with all its envelopes. */
-    static final int SLOT_LENGTH = 704;
+    static final int SLOT_LENGTH = 1344;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final int capacity;

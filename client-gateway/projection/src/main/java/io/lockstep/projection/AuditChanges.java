@@ -3,6 +3,8 @@ package io.lockstep.projection;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
@@ -13,7 +15,10 @@ import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Describes the events that change more than orders, for the audit export and for the gateway's audit route. Exports
@@ -21,6 +26,9 @@ import java.util.Map;
  */
 public final class AuditChanges
 {
+    /** The bits of an API key's permissions, from the lowest. */
+    private static final List<String> PERMISSIONS = List.of("READ", "TRADE", "CASHIER", "ADMIN", "SUPPORT");
+
     private AuditChanges()
     {
     }
@@ -51,6 +59,14 @@ public final class AuditChanges
             case FeesChangedDecoder.TEMPLATE_ID -> fees(view.fees(), names);
             case OrderRatesChangedDecoder.TEMPLATE_ID -> rates(view.orderRates());
             case OrderLimitsChangedDecoder.TEMPLATE_ID -> limits(view.orderLimits(), names);
+            case ApiKeyChangedDecoder.TEMPLATE_ID -> new Change("ApiKeyChanged")
+                .with("action", view.apiKeyChanged().action().name())
+                .with("apiKey", view.apiKeyChanged().name())
+                .with("accountId", view.apiKeyChanged().accountId())
+                .with("permissions", permissions(view.apiKeyChanged().permissions()));
+            case ApiKeyRevokedDecoder.TEMPLATE_ID -> new Change("ApiKeyRevoked")
+                .with("apiKey", view.apiKeyRevoked().name())
+                .with("accountId", view.apiKeyRevoked().accountId());
             case BalanceChangedDecoder.TEMPLATE_ID -> balance(view.balance(), names);
             default -> null;
         };
@@ -123,6 +139,12 @@ public final class AuditChanges
             .with("held", decimal(event.heldDelta(), asset.scale()))
             .with("transferId", event.transferId())
             .with("note", event.note());
+    }
+
+    private static String permissions(final int bits)
+    {
+        return IntStream.range(0, PERMISSIONS.size()).filter((bit) -> 0 != (bits & 1 << bit))
+            .mapToObj(PERMISSIONS::get).collect(Collectors.joining(","));
     }
 
     private static String decimal(final long mantissa, final int scale)

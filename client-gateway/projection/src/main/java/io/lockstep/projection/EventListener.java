@@ -2,6 +2,8 @@ package io.lockstep.projection;
 
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
@@ -11,6 +13,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
@@ -92,6 +95,12 @@ public interface EventListener
     void onSelfTradePrevented(SelfTradePreventedDecoder event);
 
     void onCancelRequested(CancelRequestedDecoder event);
+
+    void onApiKeyChanged(ApiKeyChangedDecoder event);
+
+    void onApiKeyRevoked(ApiKeyRevokedDecoder event);
+
+    void onListenKeyChanged(ListenKeyChangedDecoder event);
 
     void onOrderLimitsChanged(OrderLimitsChangedDecoder event);
 }

@@ -7,6 +7,8 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
@@ -17,6 +19,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
@@ -437,6 +440,21 @@ public final class OrderProjection implements EventListener
 
     @Override
     public void onCommandAttributed(final CommandAttributedDecoder event)
+    {
+    }
+
+    @Override
+    public void onApiKeyChanged(final ApiKeyChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onApiKeyRevoked(final ApiKeyRevokedDecoder event)
+    {
+    }
+
+    @Override
+    public void onListenKeyChanged(final ListenKeyChangedDecoder event)
     {
     }
 

@@ -26,6 +26,10 @@ public final class ExchangeLimits
     public static final int MAX_TRANSFERS = 4_000_000;
     /** Maximum number of withdrawals that are neither settled nor released. */
     public static final int MAX_PENDING_WITHDRAWALS = 1_000_000;
+    /** Maximum number of API keys, the revoked ones included. */
+    public static final int MAX_API_KEYS = 8_000_000;
+    /** How long a listen key lasts after its last renewal: one hour. */
+    public static final long LISTEN_KEY_LIFE_NS = 60L * 60 * 1_000_000_000L;
     /** Maximum number of armed dead man's switches over all accounts. */
     public static final int MAX_COUNTDOWNS = 1_000_000;
     /** Longest countdown of a dead man's switch: one day. */

@@ -53,9 +53,12 @@ public enum RejectCode
     UNKNOWN_TRANSFER(71),
     WRONG_TRANSFER_STATE(72),
     ALREADY_EXISTS(80),
-    INVALID_REFERENCE_DATA(81);
+    INVALID_REFERENCE_DATA(81),
+    UNKNOWN_API_KEY(86),
+    API_KEY_CHANGED(87),
+    UNKNOWN_LISTEN_KEY(88);
 
-    private static final RejectCode[] BY_CODE = new RejectCode[82];
+    private static final RejectCode[] BY_CODE = new RejectCode[96];
 
     static
     {

@@ -1,6 +1,7 @@
 package io.lockstep.service.codec;
 
 import io.lockstep.core.types.Code16;
+import io.lockstep.core.types.Name;
 import io.lockstep.core.types.RequestId;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -33,6 +34,22 @@ public final class AsciiFields
         buffer.putLong(index + 16, id.word2(), ORDER);
         buffer.putLong(index + 24, id.word3(), ORDER);
         buffer.putInt(index + 32, id.word4(), ORDER);
+    }
+
+    public static void get(final DirectBuffer buffer, final int index, final Name name)
+    {
+        for (int i = 0; i < Name.WORDS; i++)
+        {
+            name.word(i, buffer.getLong(index + i * Long.BYTES, ORDER));
+        }
+    }
+
+    public static void put(final MutableDirectBuffer buffer, final int index, final Name name)
+    {
+        for (int i = 0; i < Name.WORDS; i++)
+        {
+            buffer.putLong(index + i * Long.BYTES, name.word(i), ORDER);
+        }
     }
 
     public static Code16 getCode(final DirectBuffer buffer, final int index)

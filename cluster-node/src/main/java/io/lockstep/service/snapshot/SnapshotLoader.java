@@ -10,6 +10,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
@@ -29,6 +30,7 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
+import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
@@ -50,6 +52,7 @@ import io.lockstep.sbe.snapshot.TransferRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
 import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
@@ -86,6 +89,8 @@ public final class SnapshotLoader implements FragmentHandler
     private final OrderExtrasRecordDecoder orderExtrasRecord = new OrderExtrasRecordDecoder();
     private final OrderLimitsRecordDecoder orderLimitsRecord = new OrderLimitsRecordDecoder();
     private final OrderOptions options = new OrderOptions();
+    private final ApiKeyRecordDecoder apiKeyRecord = new ApiKeyRecordDecoder();
+    private final ApiKeyState apiKey = new ApiKeyState();
     private final VerdictRecordDecoder verdictRecord = new VerdictRecordDecoder();
     private final VerdictLogRecordDecoder verdictLogRecord = new VerdictLogRecordDecoder();
     private final SnapshotEndDecoder snapshotEnd = new SnapshotEndDecoder();
@@ -148,6 +153,7 @@ public final class SnapshotLoader implements FragmentHandler
             case PendingWithdrawalRecordDecoder.TEMPLATE_ID -> onPendingWithdrawal(buffer, body);
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(buffer, body);
             case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(buffer, body);
+            case ApiKeyRecordDecoder.TEMPLATE_ID -> onApiKey(buffer, body);
             case CountdownRecordDecoder.TEMPLATE_ID -> onCountdown(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(buffer, body);
@@ -377,6 +383,24 @@ public final class SnapshotLoader implements FragmentHandler
             countdownRecord.accountId(),
             CountdownRecordDecoder.instrumentIdNullValue() == instrumentId ? 0 : instrumentId,
             countdownRecord.deadlineNs());
+    }
+
+    private void onApiKey(final DirectBuffer buffer, final int body)
+    {
+        apiKeyRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        apiKey.reset(apiKeyRecord.digestHigh(), apiKeyRecord.digestLow());
+        apiKey.accountId = apiKeyRecord.accountId();
+        apiKey.version = apiKeyRecord.keyVersion();
+        apiKey.issuedTimeNs = apiKeyRecord.issuedTimeNs();
+        apiKey.listenOpenedTimeNs = apiKeyRecord.listenOpenedTimeNs();
+        apiKey.listenExpireTimeNs = apiKeyRecord.listenExpireTimeNs();
+        apiKey.permissions = apiKeyRecord.permissions();
+        AsciiFields.get(buffer, body + ApiKeyRecordDecoder.nameEncodingOffset(), apiKey.name);
+        AsciiFields.get(buffer, body + ApiKeyRecordDecoder.issuedByEncodingOffset(), apiKey.issuedBy);
+        SealedFields.get(
+            buffer, apiKeyRecord.limit() + ApiKeyRecordDecoder.sealedKeyHeaderLength(), apiKeyRecord.sealedKeyLength(),
+            apiKey);
+        restore.apiKey(apiKey);
     }
 
     private void onOrderLimits(final DirectBuffer buffer, final int body)

@@ -9,6 +9,7 @@ import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
@@ -27,6 +28,7 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
+import io.lockstep.sbe.snapshot.ApiKeyRecordEncoder;
 import io.lockstep.sbe.snapshot.AssetRecordEncoder;
 import io.lockstep.sbe.snapshot.BalanceRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordEncoder;
@@ -45,9 +47,11 @@ import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.sbe.snapshot.SnapshotEndEncoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRecordEncoder;
+import io.lockstep.sbe.snapshot.VarDataEncodingEncoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordEncoder;
 import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
 import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
@@ -77,6 +81,8 @@ public final class SnapshotTaker implements StateVisitor
     private final PendingOrderRecordEncoder pendingOrderRecord = new PendingOrderRecordEncoder();
     private final OrderExtrasRecordEncoder orderExtrasRecord = new OrderExtrasRecordEncoder();
     private final OrderLimitsRecordEncoder orderLimitsRecord = new OrderLimitsRecordEncoder();
+    private final ApiKeyRecordEncoder apiKeyRecord = new ApiKeyRecordEncoder();
+    private final VarDataEncodingEncoder sealedHeader = new VarDataEncodingEncoder();
     private final VerdictRecordEncoder verdictRecord = new VerdictRecordEncoder();
     private final VerdictLogRecordEncoder verdictLogRecord = new VerdictLogRecordEncoder();
     private final SnapshotEndEncoder snapshotEnd = new SnapshotEndEncoder();
@@ -392,6 +398,27 @@ public final class SnapshotTaker implements StateVisitor
             .accountId(accountId)
             .deadlineNs(deadlineNs)
             .instrumentId(0 == instrumentId ? CountdownRecordEncoder.instrumentIdNullValue() : instrumentId);
+        claim.commit();
+    }
+
+    @Override
+    public void onApiKey(final ApiKeyState key)
+    {
+        final int sealedOffset = ApiKeyRecordEncoder.BLOCK_LENGTH + ApiKeyRecordEncoder.sealedKeyHeaderLength();
+        claim(sealedOffset + key.sealedLength);
+        apiKeyRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .accountId(key.accountId)
+            .keyVersion(key.version)
+            .issuedTimeNs(key.issuedTimeNs)
+            .listenOpenedTimeNs(key.listenOpenedTimeNs)
+            .listenExpireTimeNs(key.listenExpireTimeNs)
+            .permissions(key.permissions);
+        AsciiFields.put(buffer(), body() + ApiKeyRecordEncoder.nameEncodingOffset(), key.name);
+        AsciiFields.put(buffer(), body() + ApiKeyRecordEncoder.issuedByEncodingOffset(), key.issuedBy);
+        sealedHeader.wrap(buffer(), body() + ApiKeyRecordEncoder.BLOCK_LENGTH).length(key.sealedLength);
+        SealedFields.put(buffer(), body() + sealedOffset, key.sealedLength, key);
         claim.commit();
     }
 

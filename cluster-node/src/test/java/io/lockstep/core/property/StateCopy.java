@@ -9,6 +9,7 @@ import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderOptions;
@@ -166,6 +167,12 @@ public final class StateCopy implements StateVisitor
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
     {
         restore.countdown(accountId, instrumentId, deadlineNs);
+    }
+
+    @Override
+    public void onApiKey(final ApiKeyState key)
+    {
+        restore.apiKey(key);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
@@ -151,6 +152,12 @@ final class StateText implements StateVisitor
     {
         add(new Line("COUNTDOWN").with("account", accountId).with("instrument", instrumentId)
             .with("deadline", deadlineNs));
+    }
+
+    @Override
+    public void onApiKey(final ApiKeyState key)
+    {
+        add(new Line("API_KEY").with("digest", key.digestHigh).with("version", key.version));
     }
 
     @Override

@@ -9,6 +9,8 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
@@ -18,6 +20,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
@@ -423,6 +426,21 @@ public final class RowMapper
 
         @Override
         public void onCancelRequested(final CancelRequestedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onApiKeyChanged(final ApiKeyChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onApiKeyRevoked(final ApiKeyRevokedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onListenKeyChanged(final ListenKeyChangedDecoder decoder)
         {
         }
 

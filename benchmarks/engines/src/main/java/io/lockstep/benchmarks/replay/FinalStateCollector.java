@@ -6,6 +6,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
@@ -232,6 +233,11 @@ final class FinalStateCollector implements StateVisitor
 
     @Override
     public void onCountdown(final long accountId, final int instrumentId, final long deadlineNs)
+    {
+    }
+
+    @Override
+    public void onApiKey(final ApiKeyState key)
     {
     }
 

@@ -3,6 +3,8 @@ package io.lockstep.client.event;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
@@ -13,6 +15,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
@@ -65,6 +68,9 @@ public final class EventView
     private final OrderRatesChangedDecoder orderRates = new OrderRatesChangedDecoder();
     private final CommandAttributedDecoder attribution = new CommandAttributedDecoder();
     private final StateHashTakenDecoder stateHash = new StateHashTakenDecoder();
+    private final ApiKeyChangedDecoder apiKeyChanged = new ApiKeyChangedDecoder();
+    private final ApiKeyRevokedDecoder apiKeyRevoked = new ApiKeyRevokedDecoder();
+    private final ListenKeyChangedDecoder listenKeyChanged = new ListenKeyChangedDecoder();
     private final OrderOptionsSetDecoder options = new OrderOptionsSetDecoder();
     private final OrderPeggedDecoder pegged = new OrderPeggedDecoder();
     private final SelfTradePreventedDecoder prevented = new SelfTradePreventedDecoder();
@@ -105,6 +111,7 @@ public final class EventView
                 InstrumentStatusChangedDecoder.TEMPLATE_ID, FeesChangedDecoder.TEMPLATE_ID,
                 OrderRatesChangedDecoder.TEMPLATE_ID, OrderRenamedDecoder.TEMPLATE_ID,
                 CommandAttributedDecoder.TEMPLATE_ID,
+                ApiKeyChangedDecoder.TEMPLATE_ID, ApiKeyRevokedDecoder.TEMPLATE_ID, ListenKeyChangedDecoder.TEMPLATE_ID,
                 OrderOptionsSetDecoder.TEMPLATE_ID, OrderPeggedDecoder.TEMPLATE_ID,
                 SelfTradePreventedDecoder.TEMPLATE_ID, CancelRequestedDecoder.TEMPLATE_ID,
                 OrderLimitsChangedDecoder.TEMPLATE_ID -> true;
@@ -252,6 +259,21 @@ public final class EventView
     public StateHashTakenDecoder stateHash()
     {
         return stateHash.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public ApiKeyChangedDecoder apiKeyChanged()
+    {
+        return apiKeyChanged.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public ApiKeyRevokedDecoder apiKeyRevoked()
+    {
+        return apiKeyRevoked.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public ListenKeyChangedDecoder listenKeyChanged()
+    {
+        return listenKeyChanged.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
     public OrderOptionsSetDecoder options()

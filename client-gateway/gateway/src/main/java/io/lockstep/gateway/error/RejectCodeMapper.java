@@ -92,6 +92,9 @@ public final class RejectCodeMapper
         row(RejectCode.DUPLICATE_TRANSFER_ID, 400, -1130, "Data sent for parameter 'request_id' is not valid.");
         row(RejectCode.UNKNOWN_TRANSFER, 400, -1130, "Data sent for parameter 'request_id' is not valid.");
         row(RejectCode.WRONG_TRANSFER_STATE, 400, -1130, "Data sent for parameter 'request_id' is not valid.");
+        row(RejectCode.UNKNOWN_API_KEY, 400, -1130, "Data sent for parameter 'apiKey' is not valid.");
+        row(RejectCode.API_KEY_CHANGED, 409, -1130, "Data sent for parameter 'apiKey' is not valid.");
+        row(RejectCode.UNKNOWN_LISTEN_KEY, 400, -1125, "This listenKey does not exist.");
         row(RejectCode.ALREADY_EXISTS, 409, -1130, "Data sent for a parameter is not valid.");
         row(RejectCode.INVALID_REFERENCE_DATA, 400, -1130, "Data sent for a parameter is not valid.");
     }

@@ -9,6 +9,8 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
@@ -19,6 +21,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
@@ -277,6 +280,24 @@ final class EventApplier implements EventListener
     public void onOrderLimitsChanged(final OrderLimitsChangedDecoder event)
     {
         state.referenceData = state.referenceData.with(event);
+    }
+
+    @Override
+    public void onApiKeyChanged(final ApiKeyChangedDecoder event)
+    {
+        state.apiKeys.apply(event);
+    }
+
+    @Override
+    public void onApiKeyRevoked(final ApiKeyRevokedDecoder event)
+    {
+        state.apiKeys.apply(event);
+    }
+
+    @Override
+    public void onListenKeyChanged(final ListenKeyChangedDecoder event)
+    {
+        state.apiKeys.apply(event);
     }
 
     @Override

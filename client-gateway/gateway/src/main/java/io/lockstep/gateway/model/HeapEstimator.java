@@ -17,6 +17,8 @@ public final class HeapEstimator
     static final long ACCOUNT_TRADE_BYTES = 90;
     /** A deposit, a withdrawal, an amendment, a day's balances, or the order counts of an account. */
     static final long HISTORY_ENTRY_BYTES = 150;
+    /** A sealed HMAC key that is not in use. */
+    static final long API_KEY_BYTES = 330;
     static final long MARKET_BYTES = 2_000;
     static final long LEVEL_BYTES = 120;
     static final long MARKET_TRADE_BYTES = 60;

@@ -54,6 +54,13 @@ public final class ModelReader
                     state.orders.imageOfOpenOrder(image, OrderCodec.BLANK);
                 }
             }
+            case API_KEYS ->
+            {
+                while (image.hasMore())
+                {
+                    state.apiKeys.image(image, 0);
+                }
+            }
             case BOOK -> state.imageOfBook(image, 0).imageOfOpeningPrice(image);
             default ->
             {

@@ -18,7 +18,7 @@ public final class ModelSerializer
     /**
      * The format version; increment it with every layout change. Older versions are readable, newer ones are rejected.
      */
-    static final int FORMAT = 7;
+    static final int FORMAT = 8;
 
     private final boolean isReading;
     private final ExpandableArrayBuffer written;
@@ -162,6 +162,21 @@ public final class ModelSerializer
         }
         written.putStringWithoutLengthAscii(at, text);
         return text;
+    }
+
+    byte[] bytes(final byte[] bytes)
+    {
+        final int length = value(bytes.length);
+        final int at = position;
+        position += length;
+        if (isReading)
+        {
+            final byte[] found = new byte[length];
+            read.getBytes(at, found);
+            return found;
+        }
+        written.putBytes(at, bytes);
+        return bytes;
     }
 
     /**

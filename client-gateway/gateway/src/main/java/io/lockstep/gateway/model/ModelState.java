@@ -24,6 +24,7 @@ final class ModelState
     final OrderStore orders;
     final OrderRateTracker orderRates = new OrderRateTracker();
     final FundingHistory.Pools moneyPools = new FundingHistory.Pools();
+    final SealedKeys apiKeys = new SealedKeys();
     /** In creation order. Accounts are never removed. */
     final List<AccountView> accounts = new ArrayList<>();
     /** The collectors of the mass cancels in progress, by account id. */
@@ -130,6 +131,7 @@ final class ModelState
         long bytes = orders.heapBytes() + accounts.size() * HeapEstimator.ACCOUNT_BYTES +
             balanceCount * HeapEstimator.BALANCE_BYTES + candles.count() * HeapEstimator.CANDLE_BYTES +
             (moneyPools.entryCount() + orderRates.entryCount()) * HeapEstimator.HISTORY_ENTRY_BYTES;
+        bytes += apiKeys.size() * HeapEstimator.API_KEY_BYTES;
         for (final BookView book : books.values())
         {
             bytes += book.heapBytes();

@@ -26,13 +26,17 @@ public final class ModelWriter
         /** The last part. */
         END,
         /** Open orders of the preceding account, if it has too many for one part. Since format 6. */
-        OPEN_ORDERS
+        OPEN_ORDERS,
+        /** As many API keys as fit in one part. Since format 8. */
+        API_KEYS
     }
 
     private final ModelState model;
     private final int partLength;
     private final int accountCount;
+    private final int keyCount;
     private int[] instrumentIds;
+    private int nextKey;
     private int nextAccount;
     private int nextBook;
     private Part last;
@@ -47,6 +51,7 @@ public final class ModelWriter
         this.model = model.state();
         this.partLength = partLength;
         this.accountCount = this.model.accounts.size();
+        this.keyCount = this.model.apiKeys.size();
         // An earlier writer may have been abandoned.
         this.model.cursor = null;
     }
@@ -72,6 +77,7 @@ public final class ModelWriter
             }
             case ACCOUNTS -> writeAccounts(image);
             case OPEN_ORDERS -> model.cursor = model.cursor.write(image, partLength) ? model.cursor : null;
+            case API_KEYS -> writeKeys(image);
             case BOOK -> model.imageOfBook(image, instrumentIds[nextBook++]).imageOfOpeningPrice(image);
             default -> image.value(model.eventSeq);
         }
@@ -100,6 +106,14 @@ public final class ModelWriter
         }
     }
 
+    private void writeKeys(final ModelSerializer image)
+    {
+        while (nextKey < keyCount && image.length() < partLength)
+        {
+            model.apiKeys.image(image, nextKey++);
+        }
+    }
+
     private Part next()
     {
         if (null == last)
@@ -113,6 +127,10 @@ public final class ModelWriter
         if (nextAccount < accountCount)
         {
             return Part.ACCOUNTS;
+        }
+        if (nextKey < keyCount)
+        {
+            return Part.API_KEYS;
         }
         if (null == instrumentIds)
         {

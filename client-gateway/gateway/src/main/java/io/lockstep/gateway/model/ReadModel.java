@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 
 /**
  * The gateway's in-memory projection of the event stream: reference data, accounts, balances, orders, trades and price
@@ -121,6 +122,18 @@ public final class ReadModel
         return state.orderRates;
     }
 
+    /** Callable from any thread, and the result is thread-safe. Do not keep it: {@link #take} replaces it. */
+    public SealedKeys apiKeys()
+    {
+        return state.apiKeys;
+    }
+
+    /** Sets the listener that gets an API key's old state, or null, and its new one, on the model's thread. */
+    public void listenToKeys(final BiConsumer<SealedKey, SealedKey> listener)
+    {
+        state.apiKeys.listener = listener;
+    }
+
     /** Returns null for an unknown account. */
     public AccountView account(final long accountId)
     {
@@ -194,6 +207,7 @@ public final class ReadModel
     {
         other.state.keepBooks(state);
         other.state.listener = state.listener;
+        other.state.apiKeys.listener = state.apiKeys.listener;
         other.state.pastSeed = state.pastSeed;
         other.state.enablePast();
         other.state.cancelCollectors.putAll(state.cancelCollectors);

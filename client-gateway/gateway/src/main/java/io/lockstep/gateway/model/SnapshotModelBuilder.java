@@ -14,6 +14,7 @@ import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
+import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
@@ -50,6 +51,7 @@ public final class SnapshotModelBuilder
     private final OrderListRecordDecoder orderList = new OrderListRecordDecoder();
     private final OrderRateRecordDecoder orderRates = new OrderRateRecordDecoder();
     private final OrderLimitsRecordDecoder limits = new OrderLimitsRecordDecoder();
+    private final ApiKeyRecordDecoder apiKey = new ApiKeyRecordDecoder();
     private final FeeRecordDecoder fees = new FeeRecordDecoder();
     private final SnapshotEndDecoder end = new SnapshotEndDecoder();
     private final ReadModel model = new ReadModel();
@@ -97,6 +99,7 @@ public final class SnapshotModelBuilder
             case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(orderList.wrap(buffer, body, length, version));
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(orderRates.wrap(buffer, body, length, version));
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(limits.wrap(buffer, body, length, version));
+            case ApiKeyRecordDecoder.TEMPLATE_ID -> state.apiKeys.restore(apiKey.wrap(buffer, body, length, version));
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(fees.wrap(buffer, body, length, version));
             case SnapshotEndDecoder.TEMPLATE_ID ->
             {
