@@ -14,17 +14,22 @@ final class ApiKeyHandler
     private static final RequestId NO_REQUEST_ID = new RequestId();
     /** Below every cluster time, so that any lost change can be restored over a key that was imported again. */
     private static final long IMPORTED_VERSION = 1;
+    /** The bits of CASHIER and ADMIN. A key with either can request or approve. */
+    private static final int STAFF_PERMISSIONS = 0b1100;
 
     private final ApiKeyState stored = new ApiKeyState();
     private final ExchangeState state;
     private final ApiKeyTable keys;
+    private final ApprovalGate gate;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
 
-    ApiKeyHandler(final ExchangeState state, final ExchangeEvents events, final CommandOutcome outcome)
+    ApiKeyHandler(
+        final ExchangeState state, final ApprovalGate gate, final ExchangeEvents events, final CommandOutcome outcome)
     {
         this.state = state;
         this.keys = state.apiKeys;
+        this.gate = gate;
         this.events = events;
         this.outcome = outcome;
     }
@@ -46,7 +51,9 @@ final class ApiKeyHandler
         {
             return outcome.duplicate();
         }
-        final RejectCode code = isKnown ? checkChange(action, key) : checkNew(action, key);
+        final boolean isIssued = ApiKeyAction.CONFIGURE != action && 0 != (key.permissions & STAFF_PERMISSIONS);
+        RejectCode code = isKnown ? checkChange(action, key) : checkNew(action, key);
+        code = RejectCode.NONE == code && isIssued ? gate.checkIssue(key.name) : code;
         if (RejectCode.NONE != code)
         {
             return reject(code, key.accountId);
@@ -55,6 +62,10 @@ final class ApiKeyHandler
         assign(action, key);
         store(number);
         events.onApiKeyChanged(stored, action);
+        if (isIssued)
+        {
+            gate.onKeyIssued(key.name, ApiKeyAction.RESTORE == action ? key.issuedBy : null);
+        }
         return outcome;
     }
 
@@ -140,6 +151,7 @@ final class ApiKeyHandler
         stored.listenExpireTimeNs = 0;
         store(number);
         events.onApiKeyRevoked(stored);
+        gate.onKeyRevoked(stored.name);
         return outcome;
     }
 

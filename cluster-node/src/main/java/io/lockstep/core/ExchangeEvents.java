@@ -7,6 +7,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
@@ -73,6 +74,21 @@ public interface ExchangeEvents
     }
 
     default void onListenKeyChanged(final ApiKeyState key)
+    {
+    }
+
+    /** The exchange was closed, or opened with NONE. Later orders and trades have at least the id {@code idFloor}. */
+    default void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
+    {
+    }
+
+    /** The thresholds of an asset changed. NULL_VALUE stands for none. */
+    default void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+    }
+
+    /** An approval was requested, or its status changed. */
+    default void onApprovalChanged(final Approval approval)
     {
     }
 

@@ -2,10 +2,12 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.BookAllocator;
 import io.lockstep.core.book.Books;
+import io.lockstep.core.command.Requester;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderRegistry;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.ubs.UBSCore;
@@ -29,6 +31,7 @@ final class ExchangeState
     final OrderRateLimiter orderRates = new OrderRateLimiter();
     final OrderCountLimiter orderCounts = new OrderCountLimiter(memory, lists);
     final ApiKeyTable apiKeys = new ApiKeyTable();
+    final Approvals approvals = new Approvals();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
     /** Identifies the event chain; 0 before genesis. */
@@ -37,6 +40,7 @@ final class ExchangeState
     int featureLevel;
     /** Cluster time of the current command. It never decreases. */
     long nowNs;
+    ClosureReason closure = ClosureReason.NONE;
     long nextOrderId = 1;
     long nextTradeId = 1;
     /** Index of the account that fees are paid into. */
@@ -56,6 +60,17 @@ final class ExchangeState
     boolean isInitialised()
     {
         return 0 != chainId;
+    }
+
+    boolean isClosed()
+    {
+        return ClosureReason.NONE != closure;
+    }
+
+    /** Whether a command repeats a change that a restore lost. It passed the checks of persons and statuses before. */
+    boolean isCorrection(final Requester requester)
+    {
+        return ClosureReason.RESTORE == closure && requester.isCorrection;
     }
 
     void begin(final long chainId)

@@ -12,6 +12,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
@@ -21,6 +22,7 @@ import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
@@ -58,6 +60,9 @@ public final class ExchangeStateMachine
     private final MoneyCommandHandler money;
     private final AdminCommandHandler administration;
     private final ApiKeyHandler apiKeys;
+    private final Requester requester = new Requester();
+    private final ClosureHandler closures;
+    private final ApprovalHandler approvals;
     private final CommandPrefetcher prefetcher = new CommandPrefetcher(state);
 
     public ExchangeStateMachine(final ExchangeEvents events)
@@ -69,8 +74,11 @@ public final class ExchangeStateMachine
         trailingStops = new TrailingStopHandler(state, engine, orders, events, outcome);
         bulkCancels = new BulkCancelHandler(state, engine, events, outcome);
         instruments = new InstrumentStatusHandler(state, engine, bulkCancels, events, outcome);
-        apiKeys = new ApiKeyHandler(state, events, outcome);
-        money = new MoneyCommandHandler(state, events, outcome);
+        final ApprovalGate gate = new ApprovalGate(state, requester, events);
+        apiKeys = new ApiKeyHandler(state, gate, events, outcome);
+        money = new MoneyCommandHandler(state, requester, gate, events, outcome);
+        closures = new ClosureHandler(state, engine, events, outcome);
+        approvals = new ApprovalHandler(state, requester, gate, money, events, outcome);
         administration = new AdminCommandHandler(state, bulkCancels, events, outcome);
     }
 
@@ -240,6 +248,11 @@ public final class ExchangeStateMachine
         if (accountId < 1 || accountId > ExchangeLimits.MAX_ID || feeGroupId < 0)
         {
             return reject(RejectCode.INVALID_REFERENCE_DATA, accountId);
+        }
+        if (ClosureReason.RESTORE == state.closure && !requester.isOperator)
+        {
+            // The id may belong to an account that the restore lost.
+            return reject(RejectCode.EXCHANGE_CLOSED, accountId);
         }
         if (state.ubs.accountCount() >= ExchangeLimits.MAX_ACCOUNTS)
         {
@@ -453,6 +466,50 @@ public final class ExchangeStateMachine
     public CommandOutcome adjustBalance(final MoneyCommand command)
     {
         return begin() ? money.move(command, BalanceReason.ADJUSTMENT) : outcome;
+    }
+
+    /** Returns the sender of the next money or administrative command, which the caller fills in. */
+    public Requester requester()
+    {
+        return requester;
+    }
+
+    /**
+     * Rejects orders, withdrawals and transfers until {@link #openExchange}.
+     *
+     * @param reason null for an unknown enum code.
+     * @param idFloor the lowest id of the next order and of the next trade.
+     */
+    public CommandOutcome closeExchange(final ClosureReason reason, final long idFloor)
+    {
+        return begin() ? closures.close(reason, idFloor) : outcome;
+    }
+
+    public CommandOutcome openExchange()
+    {
+        return begin() ? closures.open() : outcome;
+    }
+
+    public ClosureReason closure()
+    {
+        return state.closure;
+    }
+
+    /** Sets the amounts of an asset above which a second person must approve. NULL_VALUE stands for no threshold. */
+    public CommandOutcome setApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        return begin() ? approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove) : outcome;
+    }
+
+    /**
+     * Approves or declines a command that needs a second person.
+     *
+     * @param isKnown false when the command had an unknown enum code for {@code isApproved}.
+     */
+    public CommandOutcome decideApproval(final long approvalId, final boolean isApproved, final boolean isKnown)
+    {
+        return !begin() ? outcome : !isKnown ? reject(RejectCode.INVALID_ENUM_VALUE, NULL_VALUE) :
+            isApproved ? approvals.approve(approvalId) : approvals.decline(approvalId);
     }
 
     /** Looks up an order and returns it in the outcome. Emits no event. */

@@ -47,7 +47,8 @@ final class InstrumentStatusHandler
         }
         final RejectCode code = null == status ? RejectCode.INVALID_ENUM_VALUE :
             null == instrument ? RejectCode.UNKNOWN_INSTRUMENT :
-            InstrumentStatus.DELISTED == instrument.status() ? RejectCode.INVALID_COMBINATION : RejectCode.NONE;
+            InstrumentStatus.DELISTED == instrument.status() ? RejectCode.INVALID_COMBINATION :
+            state.isClosed() && findAuction(instrument, status) ? RejectCode.EXCHANGE_CLOSED : RejectCode.NONE;
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
@@ -55,6 +56,17 @@ final class InstrumentStatusHandler
         }
         change(instrument, status);
         return outcome;
+    }
+
+    /** Finds the auction that a change of status runs. Returns whether it trades. */
+    private boolean findAuction(final Instrument instrument, final InstrumentStatus status)
+    {
+        auction.clear();
+        if (InstrumentStatus.PRE_OPEN == instrument.status() && InstrumentStatus.DELISTED != status)
+        {
+            auction.find(instrument);
+        }
+        return auction.lots() > 0;
     }
 
     /** An instrument in PRE_OPEN is left alone: nothing trades in that state, and leaving it would run the auction. */
@@ -77,11 +89,7 @@ final class InstrumentStatusHandler
     private void change(final Instrument instrument, final InstrumentStatus status)
     {
         final InstrumentStatus oldStatus = instrument.status();
-        auction.clear();
-        if (InstrumentStatus.PRE_OPEN == oldStatus && InstrumentStatus.DELISTED != status)
-        {
-            auction.find(instrument);
-        }
+        findAuction(instrument, status);
         instrument.status(status);
         events.onInstrumentStatusChanged(instrument, oldStatus, auction.priceTicks(), auction.lots());
         auction.uncross(instrument);

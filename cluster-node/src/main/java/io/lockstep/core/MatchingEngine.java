@@ -458,7 +458,7 @@ final class MatchingEngine
     /** Triggers the stop orders that trades have reached, and activates the pending orders that are due. */
     void triggerReached(final Instrument instrument)
     {
-        if (instrument.isStopReached())
+        if (instrument.isStopReached() && !state.isClosed())
         {
             stops.triggerReached(instrument);
         }

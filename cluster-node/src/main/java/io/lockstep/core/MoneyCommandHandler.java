@@ -1,9 +1,11 @@
 package io.lockstep.core;
 
 import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.BalanceReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.RejectCode;
@@ -22,13 +24,22 @@ final class MoneyCommandHandler
     private final UBSCore ubs;
     private final TransferLog transfers;
     private final PendingWithdrawals withdrawals;
+    private final Requester requester;
+    private final ApprovalGate gate;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
     private final BalanceChange change = new BalanceChange();
 
-    MoneyCommandHandler(final ExchangeState state, final ExchangeEvents events, final CommandOutcome outcome)
+    MoneyCommandHandler(
+        final ExchangeState state,
+        final Requester requester,
+        final ApprovalGate gate,
+        final ExchangeEvents events,
+        final CommandOutcome outcome)
     {
         this.state = state;
+        this.requester = requester;
+        this.gate = gate;
         this.ubs = state.ubs;
         this.transfers = state.transfers;
         this.withdrawals = state.withdrawals;
@@ -39,9 +50,23 @@ final class MoneyCommandHandler
     /** Applies a command of the kind DEPOSIT, WITHDRAWAL, WITHDRAWAL_HOLD, TRANSFER_OUT or ADJUSTMENT. */
     CommandOutcome move(final MoneyCommand command, final BalanceReason reason)
     {
+        return move(command, reason, state.isCorrection(requester));
+    }
+
+    CommandOutcome adjustApproved(final MoneyCommand command)
+    {
+        return move(command, BalanceReason.ADJUSTMENT, true);
+    }
+
+    private CommandOutcome move(final MoneyCommand command, final BalanceReason reason, final boolean isApproved)
+    {
         final int accountIndex = ubs.accountIndex(command.accountId);
         final long fingerprint = fingerprint(command, reason);
-        final RejectCode code = check(command, reason, accountIndex, fingerprint);
+        RejectCode code = check(command, reason, accountIndex, fingerprint);
+        if (RejectCode.NONE == code && !outcome.isDuplicate() && !isApproved)
+        {
+            code = gate.admit(command, reason);
+        }
         if (RejectCode.NONE != code)
         {
             return reject(code, command.accountId, command.assetId, command.transferId);
@@ -186,7 +211,12 @@ final class MoneyCommandHandler
         {
             return ubs.canDeposit(command.assetId, command.amount) ? RejectCode.NONE : RejectCode.AMOUNT_OVERFLOW;
         }
-        if (AccountStatus.SUSPENDED == ubs.accountAt(accountIndex).status() && !isAdjustment)
+        final boolean isExempt = isAdjustment || state.isCorrection(requester);
+        if (state.isClosed() && !isExempt)
+        {
+            return RejectCode.EXCHANGE_CLOSED;
+        }
+        if (AccountStatus.SUSPENDED == ubs.accountAt(accountIndex).status() && !isExempt)
         {
             return RejectCode.ACCOUNT_NOT_ACTIVE;
         }
@@ -220,11 +250,14 @@ final class MoneyCommandHandler
         if (RejectCode.NONE == code)
         {
             final int pending = withdrawals.find(command.accountId, command.transferId);
-            if (PendingWithdrawals.NONE != pending)
+            // After a restore, a hold may belong to a withdrawal that has been paid out.
+            final boolean isBlocked = !command.isSettle && ClosureReason.RESTORE == state.closure &&
+                !state.isCorrection(requester);
+            if (PendingWithdrawals.NONE != pending && !isBlocked)
             {
                 return complete(command, pending);
             }
-            code = checkCompleted(command);
+            code = PendingWithdrawals.NONE != pending ? RejectCode.EXCHANGE_CLOSED : checkCompleted(command);
         }
         return RejectCode.NONE == code ? outcome : reject(code, command.accountId, 0, command.transferId);
     }

@@ -172,6 +172,10 @@ final class OrderCommandHandler
         {
             return RejectCode.STALE_REQUEST;
         }
+        if (state.isClosed())
+        {
+            return RejectCode.EXCHANGE_CLOSED;
+        }
         if (!account.isActive())
         {
             return RejectCode.ACCOUNT_NOT_ACTIVE;
@@ -377,6 +381,10 @@ final class OrderCommandHandler
         if (command.requestTimeNs <= target.requestTimeNs() || isAhead(command.requestTimeNs))
         {
             return RejectCode.STALE_REQUEST;
+        }
+        if (state.isClosed())
+        {
+            return RejectCode.EXCHANGE_CLOSED;
         }
         if (!target.owner().isActive())
         {

@@ -6,6 +6,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.OrderLimits;
@@ -13,8 +14,8 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 
 /**
- * Computes the state hash, which is equal on all replicas at the same log position. A rejected command does not change
- * it. It excludes report sequence numbers, id counters, the chain id and the time.
+ * Computes the state hash, which is equal on all replicas at the same log position. A rejected command changes only its
+ * approvals. It excludes report sequence numbers, id counters, the chain id and the time.
  */
 final class StateHasher implements StateVisitor
 {
@@ -155,6 +156,31 @@ final class StateHasher implements StateVisitor
         for (int i = 0; i < key.sealedWords(); i++)
         {
             mix(key.sealed[i]);
+        }
+    }
+
+    @Override
+    public void onControl(final ClosureReason closure, final long lastApprovalId)
+    {
+        mix(32).mix(closure.code()).mix(lastApprovalId);
+    }
+
+    @Override
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        mix(33).mix(assetId).mix(adjustmentsAbove).mix(withdrawalsAbove);
+    }
+
+    @Override
+    public void onApproval(final Approval approval)
+    {
+        mix(34).mix(approval.approvalId).mix(approval.kind.code()).mix(approval.status.code()).mix(approval.accountId)
+            .mix(approval.assetId).mix(approval.amount).mix(approval.withdrawalsAbove).mix(approval.requestTimeNs)
+            .mix(approval.expireTimeNs).mix(approval.personId).mix(approval.keyPersonId).mix(approval.transferId)
+            .mix(approval.note).mix(approval.requestedBy.hash());
+        for (final long word : approval.reason)
+        {
+            mix(word);
         }
     }
 

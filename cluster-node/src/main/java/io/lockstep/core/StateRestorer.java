@@ -10,6 +10,7 @@ import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
@@ -72,6 +73,23 @@ public final class StateRestorer
     public void featureLevel(final int featureLevel)
     {
         state.featureLevel = featureLevel;
+    }
+
+    public void control(final ClosureReason closure, final long lastApprovalId)
+    {
+        Invariants.require(null != closure, "restored closure is known");
+        state.closure = closure;
+        state.approvals.lastApprovalId = lastApprovalId;
+    }
+
+    public void approvalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        state.approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove);
+    }
+
+    public void approval(final Approval approval)
+    {
+        state.approvals.add(approval);
     }
 
     /** Restores an asset. {@link #end} checks that its balances add up to {@code netDeposits}. */

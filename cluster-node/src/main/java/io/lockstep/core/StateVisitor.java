@@ -5,6 +5,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
@@ -80,6 +81,15 @@ public interface StateVisitor
 
     /** Called for each API key, even a revoked one, oldest first. */
     void onApiKey(ApiKeyState key);
+
+    /** Called unless the exchange is open and no approval was ever requested. */
+    void onControl(ClosureReason closure, long lastApprovalId);
+
+    /** Called in asset id order for the rules that are set. NULL_VALUE stands for no threshold. */
+    void onApprovalRule(int assetId, long adjustmentsAbove, long withdrawalsAbove);
+
+    /** Called in id order for each open approval. */
+    void onApproval(Approval approval);
 
     /** Called in instrument id order for the limits that are set. Id 0 stands for those over all instruments. */
     void onOrderLimits(int instrumentId, OrderLimits limits);

@@ -85,6 +85,7 @@ final class StateWalker
         visitLists(visitor);
         visitCountdowns(visitor);
         visitApiKeys(visitor);
+        visitControl(visitor);
         visitOrderLimits(visitor);
         if (state.orderRates.isOn())
         {
@@ -98,6 +99,27 @@ final class StateWalker
         for (int number = 1; number <= state.apiKeys.size(); number++)
         {
             visitor.onApiKey(state.apiKeys.read(number, key));
+        }
+    }
+
+    private void visitControl(final StateVisitor visitor)
+    {
+        final Approvals approvals = state.approvals;
+        if (state.isClosed() || 0 != approvals.lastApprovalId)
+        {
+            visitor.onControl(state.closure, approvals.lastApprovalId);
+        }
+        for (int assetId = 1; assetId < referenceData.assetIdLimit(); assetId++)
+        {
+            if (null != referenceData.asset(assetId) && approvals.hasRule(assetId))
+            {
+                visitor.onApprovalRule(
+                    assetId, approvals.adjustmentsAbove(assetId), approvals.withdrawalsAbove(assetId));
+            }
+        }
+        for (int i = 0; i < approvals.size(); i++)
+        {
+            visitor.onApproval(approvals.at(i));
         }
     }
 

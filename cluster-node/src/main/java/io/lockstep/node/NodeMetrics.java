@@ -29,6 +29,9 @@ final class NodeMetrics
     static final MetricList LIST = new MetricList();
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
+    private static final Metric CLOSED = LIST.gauge(
+        "lockstep_exchange_closed", "0 while the exchange is open. 1: an operator closed it; 2: it was restored; " +
+        "3: another site was promoted.");
     private static final Metric ORDERS = LIST.counter("lockstep_orders_total", "Accepted orders.");
     private static final Metric CANCELLED = LIST.counter(
         "lockstep_orders_cancelled_total", "Cancelled, replaced and expired orders.");
@@ -102,6 +105,7 @@ final class NodeMetrics
     {
         final Scrape scrape = new Scrape(LIST);
         scrape.add(READY, isReady);
+        scrape.add(CLOSED, status.closure().code());
         addCounts(scrape, status.counters());
         addComparison(scrape, status.counters());
         scrape.add(EVENT_SEQ, status.eventSeq());

@@ -159,6 +159,7 @@ final class StatusServer implements AutoCloseable
             ",\"chainHash\":\"" + Long.toUnsignedString(status.chainHash()) + '"' +
             ",\"agreedEventSeq\":" + agreedEventSeq.getAsLong() +
             ",\"featureLevel\":" + status.featureLevel() +
+            ",\"closure\":\"" + status.closure() + "\"" +
             ",\"stateHash\":\"" + Long.toUnsignedString(status.stateHash()) + '"' +
             ",\"stateHashLogPosition\":" + status.stateHashLogPosition() +
             ",\"stateHashCount\":" + status.stateHashCount() +

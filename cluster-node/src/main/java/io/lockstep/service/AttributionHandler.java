@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.core.command.Requester;
 import io.lockstep.core.types.Name;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
@@ -7,6 +8,11 @@ import io.lockstep.sbe.event.CommandAttributedEncoder;
 import io.lockstep.service.codec.AsciiFields;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.charset.StandardCharsets;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Handles the AttributedCommand envelope, which names the person who requested a command and the reason. Both texts
@@ -14,6 +20,10 @@ import org.agrona.MutableDirectBuffer;
  */
 final class AttributionHandler
 {
+    /** The first eight bytes of a correction's reason. */
+    private static final long CORRECTION_PREFIX =
+        new UnsafeBuffer("restore:".getBytes(StandardCharsets.US_ASCII)).getLong(0, LITTLE_ENDIAN);
+
     private final CommandAttributedEncoder commandAttributed = new CommandAttributedEncoder();
     private final Name requestedBy = new Name();
     private final CommandContext command;
@@ -55,6 +65,35 @@ final class AttributionHandler
     Name requestedBy()
     {
         return requestedBy;
+    }
+
+    /**
+     * Tells the core who sent the command. Only a gateway is trusted to name a person. Any other principal could claim
+     * two names, so it is one person.
+     */
+    void describe(final Requester requester)
+    {
+        final Principal principal = command.session.principal();
+        final boolean isGateway = principal.has(Role.GATEWAY);
+        final boolean isNamed = isGateway && !requestedBy.isEmpty();
+        final int reason = body + AttributedCommandDecoder.reasonEncodingOffset();
+        for (int i = 0; i < Requester.REASON_WORDS; i++)
+        {
+            requester.reason[i] = requestedBy.isEmpty() ? 0 : source.getLong(reason + i * Long.BYTES, LITTLE_ENDIAN);
+        }
+        requester.name.set(requestedBy);
+        if (!isNamed)
+        {
+            requester.name.clear();
+            for (int i = 0; i < principal.id().length(); i++)
+            {
+                final long character = (long)principal.id().charAt(i) << i % Long.BYTES * Byte.SIZE;
+                requester.name.word(i / Long.BYTES, requester.name.word(i / Long.BYTES) | character);
+            }
+        }
+        requester.personId = Requester.personId(requester.name, isNamed);
+        requester.isOperator = !isGateway && principal.has(Role.ADMIN);
+        requester.isCorrection = requester.isOperator && CORRECTION_PREFIX == requester.reason[0];
     }
 
     /** Emits the CommandAttributed event. It must precede the command's own events. */

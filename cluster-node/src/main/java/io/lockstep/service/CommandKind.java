@@ -9,10 +9,12 @@ import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.CancelOrderListDecoder;
 import io.lockstep.sbe.client.ChangeListenKeyDecoder;
+import io.lockstep.sbe.client.CloseExchangeDecoder;
 import io.lockstep.sbe.client.CompleteWithdrawalDecoder;
 import io.lockstep.sbe.client.CreateAccountDecoder;
 import io.lockstep.sbe.client.CreateAssetDecoder;
 import io.lockstep.sbe.client.CreateInstrumentDecoder;
+import io.lockstep.sbe.client.DecideApprovalDecoder;
 import io.lockstep.sbe.client.DepositDecoder;
 import io.lockstep.sbe.client.GenesisAtLevelDecoder;
 import io.lockstep.sbe.client.GenesisDecoder;
@@ -26,12 +28,14 @@ import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
+import io.lockstep.sbe.client.OpenExchangeDecoder;
 import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.PutApiKeyDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.RevokeApiKeyDecoder;
+import io.lockstep.sbe.client.SetApprovalRuleDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
@@ -112,6 +116,14 @@ enum CommandKind
     SET_ORDER_RATES(CommandKind.LEVEL_1, SetOrderRatesDecoder.TEMPLATE_ID, SetOrderRatesDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
     SET_ORDER_LIMITS(CommandKind.LEVEL_6, SetOrderLimitsDecoder.TEMPLATE_ID, SetOrderLimitsDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.ADMIN),
+    CLOSE_EXCHANGE(CommandKind.LEVEL_7, CloseExchangeDecoder.TEMPLATE_ID, CloseExchangeDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.ADMIN),
+    OPEN_EXCHANGE(CommandKind.LEVEL_7, OpenExchangeDecoder.TEMPLATE_ID, OpenExchangeDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.ADMIN),
+    SET_APPROVAL_RULE(CommandKind.LEVEL_7, SetApprovalRuleDecoder.TEMPLATE_ID, SetApprovalRuleDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.ADMIN),
+    DECIDE_APPROVAL(CommandKind.LEVEL_7, DecideApprovalDecoder.TEMPLATE_ID, DecideApprovalDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
     /** An envelope. The sender needs the rights for the inner command. */
     ORDER_OPTIONS(CommandKind.LEVEL_6, OrderOptionsDecoder.TEMPLATE_ID, OrderOptionsDecoder.BLOCK_LENGTH,

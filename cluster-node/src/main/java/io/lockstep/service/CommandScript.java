@@ -10,10 +10,12 @@ import io.lockstep.sbe.client.CancelAllAfterEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
 import io.lockstep.sbe.client.ChangeListenKeyEncoder;
+import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.CreateAssetEncoder;
 import io.lockstep.sbe.client.CreateInstrumentEncoder;
+import io.lockstep.sbe.client.DecideApprovalEncoder;
 import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.client.GenesisEncoder;
@@ -28,12 +30,14 @@ import io.lockstep.sbe.client.NewOrderAgainEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
+import io.lockstep.sbe.client.OpenExchangeEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.RevokeApiKeyEncoder;
+import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
@@ -48,6 +52,7 @@ import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.ListenKeyAction;
@@ -129,6 +134,13 @@ final class CommandScript
                 .accountId(TAKER).ordersPer10Seconds(1_000).ordersPerDay(1_000_000)),
             new Step("order limits", () -> new SetOrderLimitsEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(INSTRUMENT).maxAlgoOrders(10).maxAmendments(10)),
+            new Step("approval rule", () -> new SetApprovalRuleEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .assetId(QUOTE).adjustmentsAbove(FUNDS).withdrawalsAbove(FUNDS)),
+            new Step("approval", RejectCode.UNKNOWN_APPROVAL, () ->
+                new DecideApprovalEncoder().wrapAndApplyHeader(buffer, 0, header).approvalId(1).approve(Bool.TRUE)),
+            new Step("closure", () ->
+                new CloseExchangeEncoder().wrapAndApplyHeader(buffer, 0, header).reason(ClosureReason.OPERATOR)),
+            new Step("opening", () -> new OpenExchangeEncoder().wrapAndApplyHeader(buffer, 0, header)),
             new Step("halt", () -> new HaltTradingEncoder().wrapAndApplyHeader(buffer, 0, header)),
             new Step("resume", () -> new SetInstrumentStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(INSTRUMENT).instrumentStatus(InstrumentStatus.TRADING)),

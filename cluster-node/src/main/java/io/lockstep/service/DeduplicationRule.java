@@ -128,6 +128,8 @@ record DeduplicationRule(Scope scope, int requestTimeOffset, int requestIdOffset
                 new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
             case PUT_API_KEY, REVOKE_API_KEY, CHANGE_LISTEN_KEY ->
                 new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
+            case CLOSE_EXCHANGE, OPEN_EXCHANGE, SET_APPROVAL_RULE, DECIDE_APPROVAL ->
+                new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
             case REJECT_REQUEST -> new DeduplicationRule(Scope.KEY, ABSENT, ABSENT);
             case ORDER_QUERY, BALANCE_QUERY, GENESIS, GENESIS_AT_LEVEL, SET_FEATURE_LEVEL, STATE_HASH_REQUEST,
                 SETTLEMENT_ACK, ATTRIBUTED_COMMAND, IDEMPOTENT_COMMAND, ORDER_OPTIONS ->

@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.core.Approval;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -11,6 +12,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
@@ -31,9 +33,12 @@ import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
 import io.lockstep.sbe.event.ApiKeyChangedEncoder;
 import io.lockstep.sbe.event.ApiKeyRevokedEncoder;
+import io.lockstep.sbe.event.ApprovalChangedEncoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
 import io.lockstep.sbe.event.CancelRequestedEncoder;
+import io.lockstep.sbe.event.ClosureChangedEncoder;
 import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.sbe.event.FeesChangedEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
@@ -58,6 +63,7 @@ import io.lockstep.sbe.event.OrderTriggeredEncoder;
 import io.lockstep.sbe.event.SelfTradePreventedEncoder;
 import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
+import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.EventLayoutCheck;
 import io.lockstep.service.codec.EventWordPacker;
@@ -91,6 +97,9 @@ final class EventEncoder implements ExchangeEvents
     private final BalanceChangedEncoder balanceChanged = new BalanceChangedEncoder();
     private final OrderReducedEncoder orderReduced = new OrderReducedEncoder();
     private final OrderRenamedEncoder orderRenamed = new OrderRenamedEncoder();
+    private final ClosureChangedEncoder closureChanged = new ClosureChangedEncoder();
+    private final ApprovalRuleChangedEncoder approvalRuleChanged = new ApprovalRuleChangedEncoder();
+    private final ApprovalChangedEncoder approvalChanged = new ApprovalChangedEncoder();
     private final OrderLimitsChangedEncoder orderLimitsChanged = new OrderLimitsChangedEncoder();
     private final ApiKeyChangedEncoder apiKeyChanged = new ApiKeyChangedEncoder();
     private final ApiKeyRevokedEncoder apiKeyRevoked = new ApiKeyRevokedEncoder();
@@ -314,6 +323,37 @@ final class EventEncoder implements ExchangeEvents
             .digestLow(key.digestLow)
             .openedTimeNs(key.listenOpenedTimeNs)
             .expireTimeNs(key.listenExpireTimeNs);
+    }
+
+    @Override
+    public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
+    {
+        final int body = openInBuffer(ClosureChangedEncoder.TEMPLATE_ID, ClosureChangedEncoder.BLOCK_LENGTH);
+        closureChanged.wrap(events.buffer(), body)
+            .idFloor(idFloor)
+            .lastTradeId(lastTradeId)
+            .reason(io.lockstep.sbe.common.ClosureReason.get((short)reason.code()))
+            .reserved1((short)0)
+            .reserved2(0)
+            .reserved3(0);
+    }
+
+    @Override
+    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        final int body = openInBuffer(ApprovalRuleChangedEncoder.TEMPLATE_ID, ApprovalRuleChangedEncoder.BLOCK_LENGTH);
+        approvalRuleChanged.wrap(events.buffer(), body)
+            .adjustmentsAbove(adjustmentsAbove)
+            .withdrawalsAbove(withdrawalsAbove)
+            .assetId(assetId)
+            .reserved(0);
+    }
+
+    @Override
+    public void onApprovalChanged(final Approval approval)
+    {
+        final int body = openInBuffer(ApprovalChangedEncoder.TEMPLATE_ID, ApprovalChangedEncoder.BLOCK_LENGTH);
+        ApprovalCodec.put(approvalChanged.wrap(events.buffer(), body).approval(), approval);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.core.Approval;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -10,6 +11,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
@@ -135,6 +137,27 @@ final class EventFanOut implements ExchangeEvents
     {
         first.onListenKeyChanged(key);
         second.onListenKeyChanged(key);
+    }
+
+    @Override
+    public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
+    {
+        first.onClosureChanged(reason, idFloor, lastTradeId);
+        second.onClosureChanged(reason, idFloor, lastTradeId);
+    }
+
+    @Override
+    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        first.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
+        second.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
+    }
+
+    @Override
+    public void onApprovalChanged(final Approval approval)
+    {
+        first.onApprovalChanged(approval);
+        second.onApprovalChanged(approval);
     }
 
     @Override

@@ -102,6 +102,7 @@ public final class ExchangeClusteredService implements DeferringService
             recording = recordings.open(cluster, events.eventPosition());
             events.start(recording, recording.tail());
             status.onFeatureLevel(core.featureLevel());
+            status.onClosure(core.closure());
             status.onStarted();
         }
         catch (final Throwable ex)
@@ -168,6 +169,7 @@ public final class ExchangeClusteredService implements DeferringService
                 ingress.onMessage(
                     sessions.get(session.id()), cluster.logPosition(), timestamp, buffer, offset, length);
                 status.onFeatureLevel(core.featureLevel());
+                status.onClosure(core.closure());
             }
             status.onCommand(cluster.logPosition());
         }

@@ -52,9 +52,8 @@ final class IdempotencyKey
         low = reject.keyLow();
         requestTimeNs = reject.requestTimeNs();
         rejectCode = RejectCode.of(reject.codeRaw());
-        // A node of an earlier release does not know the codes of the order limits, and stores no verdict for them.
-        final boolean isKnown =
-            null != rejectCode && (!rejectCode.isOfOrderLimits() || featureLevel >= CommandKind.LEVEL_6);
+        // A node of an earlier release does not know the later codes, and stores no verdict for them.
+        final boolean isKnown = null != rejectCode && rejectCode.featureLevel() <= featureLevel;
         return isKnown && RejectCode.NONE != rejectCode ? RejectCode.NONE : RejectCode.INVALID_ENUM_VALUE;
     }
 }

@@ -14,6 +14,7 @@ import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
@@ -81,6 +82,7 @@ final class IngressAdapter
     private final OrderCommandDecoder messages = new OrderCommandDecoder();
     private final AccountIngress accounts;
     private final ApiKeyIngress apiKeys;
+    private final ControlIngress controls;
     private final AttributionHandler attribution;
     private final Deduplicator deduplicator;
     private final CommandContext command;
@@ -106,6 +108,7 @@ final class IngressAdapter
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options());
         this.accounts = new AccountIngress(core, events, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
+        this.controls = new ControlIngress(core);
         this.attribution = new AttributionHandler(command, events);
     }
 
@@ -171,7 +174,8 @@ final class IngressAdapter
         {
             return code;
         }
-        if (decoder.kind().isEnvelope() || !decoder.kind().isAllowed(principal, decoder.accountId()))
+        if (decoder.kind().isEnvelope() ||
+            !(decoder.kind().isAllowed(principal, decoder.accountId()) || isCorrection()))
         {
             return RejectCode.UNAUTHORISED;
         }
@@ -181,6 +185,17 @@ final class IngressAdapter
                 key.wrapReject(decoder, buffer, core.featureLevel());
         }
         return RejectCode.NONE;
+    }
+
+    /** After a restore, an operator may cancel the orders that were closed in the lost history. */
+    private boolean isCorrection()
+    {
+        if (CommandKind.CANCEL_ORDER != decoder.kind() || ClosureReason.RESTORE != core.closure())
+        {
+            return false;
+        }
+        attribution.describe(core.requester());
+        return core.requester().isCorrection;
     }
 
     /** Rejects a command above the cluster's feature level as unknown, exactly as a node of an older release does. */
@@ -341,15 +356,19 @@ final class IngressAdapter
                 break;
 
             default:
-                dispatchAccountsAndKeys(buffer, body);
+                dispatchByRequester(buffer, body);
                 break;
         }
     }
 
-    private void dispatchAccountsAndKeys(final DirectBuffer buffer, final int body)
+    /** Dispatches the commands whose result can depend on the person who sent them. */
+    private void dispatchByRequester(final DirectBuffer buffer, final int body)
     {
+        attribution.describe(core.requester());
         switch (decoder.kind())
         {
+            case CLOSE_EXCHANGE, OPEN_EXCHANGE, SET_APPROVAL_RULE, DECIDE_APPROVAL ->
+                answer(controls.dispatch(decoder, buffer, body));
             case PUT_API_KEY, REVOKE_API_KEY, CHANGE_LISTEN_KEY ->
                 answer(apiKeys.apply(decoder, buffer, attribution.requestedBy()));
             default -> accounts.dispatch(decoder, buffer, body);

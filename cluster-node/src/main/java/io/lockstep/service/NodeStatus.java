@@ -1,5 +1,7 @@
 package io.lockstep.service;
 
+import io.lockstep.core.types.ClosureReason;
+
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -26,6 +28,7 @@ public final class NodeStatus
     private final ChainHashHistory chainMarks = new ChainHashHistory();
     private final ServiceCounters counters = new ServiceCounters();
     private final AtomicLong newestSnapshotEventPosition = new AtomicLong();
+    private volatile ClosureReason closure = ClosureReason.NONE;
     private volatile boolean isStarted;
     private volatile boolean isMarkWanted;
     private volatile LogCheckpoint mark;
@@ -49,6 +52,20 @@ public final class NodeStatus
     void onFeatureLevel(final int featureLevel)
     {
         this.featureLevel.lazySet(featureLevel);
+    }
+
+    void onClosure(final ClosureReason reason)
+    {
+        // This follows every command, and a volatile store costs a fence.
+        if (closure != reason)
+        {
+            closure = reason;
+        }
+    }
+
+    public ClosureReason closure()
+    {
+        return closure;
     }
 
     void onCommand(final long logPosition)

@@ -8,6 +8,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -346,6 +347,21 @@ public final class StateAudit implements StateVisitor
     public void onApiKey(final ApiKeyState key)
     {
         assertTrue(key.isRevoked() || !key.name.isEmpty(), "a valid API key has a name");
+    }
+
+    @Override
+    public void onControl(final ClosureReason closure, final long lastApprovalId)
+    {
+    }
+
+    @Override
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+    }
+
+    @Override
+    public void onApproval(final Approval approval)
+    {
     }
 
     @Override

@@ -134,6 +134,11 @@ class MalformedMessageTest
         new RejectRequestEncoder().wrapAndApplyHeader(new UnsafeBuffer(reject), 0, new MessageHeaderEncoder())
             .correlationId(1).keyHigh(1).keyLow(2).code(RejectCode.UNKNOWN_ORDER);
         messages.put(RejectRequestEncoder.TEMPLATE_ID, reject);
+        final ControlFixture control = new ControlFixture();
+        put(messages, control.service.buffer, control.close(io.lockstep.sbe.common.ClosureReason.OPERATOR, 0));
+        put(messages, control.service.buffer, control.open());
+        put(messages, control.service.buffer, control.rule(5, 5));
+        put(messages, control.service.buffer, control.decide(1, true));
         final byte[] query = new byte[HEADER + BalanceQueryEncoder.BLOCK_LENGTH];
         new BalanceQueryEncoder().wrapAndApplyHeader(new UnsafeBuffer(query), 0, new MessageHeaderEncoder())
             .correlationId(1).accountId(100);
@@ -160,11 +165,16 @@ class MalformedMessageTest
 
     private static void put(final Map<Integer, byte[]> messages, final CommandWire wire, final int length)
     {
+        put(messages, wire.buffer, length);
+    }
+
+    private static void put(final Map<Integer, byte[]> messages, final DirectBuffer buffer, final int length)
+    {
         if (length > 0)
         {
             final byte[] message = new byte[length];
-            wire.buffer.getBytes(0, message);
-            messages.put(new MessageHeaderDecoder().wrap(wire.buffer, 0).templateId(), message);
+            buffer.getBytes(0, message);
+            messages.put(new MessageHeaderDecoder().wrap(buffer, 0).templateId(), message);
         }
     }
 
@@ -349,7 +359,8 @@ class MalformedMessageTest
             spoil(message, random);
             final RejectCode code = send(message, random.nextInt(20) == 0 ? random.nextInt(message.length + 1) :
                 message.length);
-            if (null != code && RejectCode.NONE != code)
+            // APPROVAL_REQUIRED is the one reject that leaves a record.
+            if (null != code && RejectCode.NONE != code && RejectCode.APPROVAL_REQUIRED != code)
             {
                 refused++;
                 assertEquals(stateHash, service.core.stateHash(), "seed " + seed + " message " + i + " " + code);

@@ -14,6 +14,9 @@ class WireCodesTest
 {
     private static final Class<?>[][] PAIRS = {
         {io.lockstep.core.types.AccountStatus.class, io.lockstep.sbe.common.AccountStatus.class},
+        {io.lockstep.core.types.ClosureReason.class, io.lockstep.sbe.common.ClosureReason.class},
+        {io.lockstep.core.types.ApprovalKind.class, io.lockstep.sbe.common.ApprovalKind.class},
+        {io.lockstep.core.types.ApprovalStatus.class, io.lockstep.sbe.common.ApprovalStatus.class},
         {io.lockstep.core.types.BalanceReason.class, io.lockstep.sbe.common.BalanceReason.class},
         {io.lockstep.core.types.CloseReason.class, io.lockstep.sbe.common.CloseReason.class},
         {io.lockstep.core.types.ContingencyType.class, io.lockstep.sbe.common.ContingencyType.class},

@@ -1,11 +1,16 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.IdFloor;
+import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.CreateAssetEncoder;
 import io.lockstep.sbe.client.CreateInstrumentEncoder;
+import io.lockstep.sbe.client.DecideApprovalEncoder;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.client.HaltTradingEncoder;
+import io.lockstep.sbe.client.OpenExchangeEncoder;
+import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
@@ -16,6 +21,7 @@ import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 
@@ -40,6 +46,10 @@ final class AdminEncoder
     private final SetFeesEncoder setFees = new SetFeesEncoder();
     private final SetOrderRatesEncoder setOrderRates = new SetOrderRatesEncoder();
     private final SetOrderLimitsEncoder setOrderLimits = new SetOrderLimitsEncoder();
+    private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
+    private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
+    private final SetApprovalRuleEncoder setApprovalRule = new SetApprovalRuleEncoder();
+    private final DecideApprovalEncoder decideApproval = new DecideApprovalEncoder();
     private final StateHashRequestEncoder stateHashRequest = new StateHashRequestEncoder();
     private final SettlementAckEncoder settlementAck = new SettlementAckEncoder();
     private final Conversation target;
@@ -230,6 +240,57 @@ final class AdminEncoder
             .maxOrderLists(maxOrderLists)
             .maxAmendments(maxAmendments);
         return MessageHeaderEncoder.ENCODED_LENGTH + setOrderLimits.encodedLength();
+    }
+
+    int closeExchange(final ClosureReason reason, final long idFloor)
+    {
+        Arguments.given("reason", reason, ClosureReason.NULL_VAL);
+        Arguments.range("idFloor", idFloor, 0, IdFloor.MAX);
+
+        closeExchange.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            .correlationId(target.correlationId())
+            .idFloor(idFloor)
+            .reason(reason);
+        return MessageHeaderEncoder.ENCODED_LENGTH + closeExchange.encodedLength();
+    }
+
+    int openExchange()
+    {
+        openExchange.wrapAndApplyHeader(target.buffer(), target.offset(), header).correlationId(target.correlationId());
+        return MessageHeaderEncoder.ENCODED_LENGTH + openExchange.encodedLength();
+    }
+
+    int setApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        Arguments.id("assetId", assetId);
+        threshold("adjustmentsAbove", adjustmentsAbove);
+        threshold("withdrawalsAbove", withdrawalsAbove);
+
+        setApprovalRule.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            .correlationId(target.correlationId())
+            .adjustmentsAbove(adjustmentsAbove)
+            .withdrawalsAbove(withdrawalsAbove)
+            .assetId(assetId);
+        return MessageHeaderEncoder.ENCODED_LENGTH + setApprovalRule.encodedLength();
+    }
+
+    private static void threshold(final String field, final long amount)
+    {
+        if (ExchangeCommands.NO_THRESHOLD != amount)
+        {
+            Arguments.range(field, amount, 0, Long.MAX_VALUE);
+        }
+    }
+
+    int decideApproval(final long approvalId, final boolean isApproved)
+    {
+        Arguments.id("approvalId", approvalId);
+
+        decideApproval.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            .correlationId(target.correlationId())
+            .approvalId(approvalId)
+            .approve(isApproved ? Bool.TRUE : Bool.FALSE);
+        return MessageHeaderEncoder.ENCODED_LENGTH + decideApproval.encodedLength();
     }
 
     int stateHashRequest()

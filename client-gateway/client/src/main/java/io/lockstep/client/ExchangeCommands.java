@@ -7,10 +7,12 @@ import io.lockstep.sbe.client.BalanceQueryEncoder;
 import io.lockstep.sbe.client.CancelAllAfterEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
+import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.CreateAssetEncoder;
 import io.lockstep.sbe.client.CreateInstrumentEncoder;
+import io.lockstep.sbe.client.DecideApprovalEncoder;
 import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.client.HaltTradingEncoder;
@@ -22,9 +24,11 @@ import io.lockstep.sbe.client.NewOrderAgainEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
+import io.lockstep.sbe.client.OpenExchangeEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
@@ -34,6 +38,7 @@ import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
@@ -59,6 +64,9 @@ public abstract class ExchangeCommands extends ApiKeyCommands
 
     /** The account id that selects the exchange-wide limits in {@link #setOrderRates}. */
     public static final long ALL_ACCOUNTS = 0;
+
+    /** The threshold in {@link #setApprovalRule} that no amount exceeds. */
+    public static final long NO_THRESHOLD = Long.MIN_VALUE;
 
     private final Conversation tracker;
     private final EpochNanoClock epochNanoClock;
@@ -747,6 +755,58 @@ public abstract class ExchangeCommands extends ApiKeyCommands
             SetOrderLimitsEncoder.TEMPLATE_ID,
             admin.setOrderLimits(
                 instrumentId, maxOrders, maxAlgoOrders, maxIcebergOrders, maxOrderLists, maxAmendments),
+            Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Closes the exchange: nothing trades, and no money leaves an account. Needs feature level 7.
+     *
+     * @param reason not NONE.
+     * @param idFloor the lowest id of the next order and trade, or 0; see {@link io.lockstep.sbe.IdFloor}.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long closeExchange(final ClosureReason reason, final long idFloor)
+    {
+        return tracker.sendExclusive(
+            CloseExchangeEncoder.TEMPLATE_ID, admin.closeExchange(reason, idFloor), Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Opens a closed exchange. Needs feature level 7.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long openExchange()
+    {
+        return tracker.sendExclusive(
+            OpenExchangeEncoder.TEMPLATE_ID, admin.openExchange(), Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Sets the amounts of an asset above which a second person must approve. Raising a threshold needs a second person
+     * too. Needs feature level 7.
+     *
+     * @param adjustmentsAbove in minor units, or {@link #NO_THRESHOLD}; 0 for every adjustment.
+     * @param withdrawalsAbove in minor units, or {@link #NO_THRESHOLD}; 0 for every withdrawal.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        return tracker.sendExclusive(
+            SetApprovalRuleEncoder.TEMPLATE_ID, admin.setApprovalRule(assetId, adjustmentsAbove, withdrawalsAbove),
+            Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Approves or declines a command that was rejected with APPROVAL_REQUIRED. Needs feature level 7.
+     *
+     * @param approvalId from the ApprovalChanged event.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long decideApproval(final long approvalId, final boolean isApproved)
+    {
+        return tracker.sendExclusive(
+            DecideApprovalEncoder.TEMPLATE_ID, admin.decideApproval(approvalId, isApproved),
             Conversation.ADMINISTRATION);
     }
 

@@ -16,6 +16,8 @@ import io.lockstep.gateway.api.admin.AdminChangeResource;
 import io.lockstep.gateway.api.admin.AdminCreateResource;
 import io.lockstep.gateway.api.admin.AdminResource;
 import io.lockstep.gateway.api.admin.ApiKeyResource;
+import io.lockstep.gateway.api.admin.ApprovalResource;
+import io.lockstep.gateway.api.admin.ClosureResource;
 import io.lockstep.gateway.api.legacy.LegacyResource;
 import io.lockstep.gateway.api.legacy.TransferResource;
 import io.lockstep.gateway.api.market.CandleResource;
@@ -105,6 +107,8 @@ public final class GatewayRoutes
         new AdminCreateResource(port).addTo(router);
         new ApiKeyResource(port, keys, fileExecutor).addTo(router);
         new AdminChangeResource(port).addTo(router);
+        new ClosureResource(port).addTo(router);
+        new ApprovalResource(port, epochMicros).addTo(router);
         return new ApiRequestFilter(router, keys, meter, port::isBusy, epochMicros);
     }
 }

@@ -1,12 +1,16 @@
 package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
@@ -67,6 +71,13 @@ public final class AuditChanges
             case ApiKeyRevokedDecoder.TEMPLATE_ID -> new Change("ApiKeyRevoked")
                 .with("apiKey", view.apiKeyRevoked().name())
                 .with("accountId", view.apiKeyRevoked().accountId());
+            case ClosureChangedDecoder.TEMPLATE_ID -> new Change("ClosureChanged")
+                .with("closure", view.closure().reason().name())
+                .with("idFloor", view.closure().idFloor());
+            case ApprovalRuleChangedDecoder.TEMPLATE_ID -> rule(
+                new Change("ApprovalRuleChanged"), names.asset(view.approvalRule().assetId()),
+                view.approvalRule().adjustmentsAbove(), view.approvalRule().withdrawalsAbove());
+            case ApprovalChangedDecoder.TEMPLATE_ID -> approval(view.approval().approval(), names);
             case BalanceChangedDecoder.TEMPLATE_ID -> balance(view.balance(), names);
             default -> null;
         };
@@ -125,6 +136,38 @@ public final class AuditChanges
             .with("maxIcebergOrders", event.maxIcebergOrders())
             .with("maxOrderLists", event.maxOrderLists())
             .with("maxAmendments", event.maxAmendments());
+    }
+
+    private static Change rule(
+        final Change change, final Asset asset, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        final long none = ApprovalRuleChangedDecoder.adjustmentsAboveNullValue();
+
+        return change
+            .with("asset", asset.code())
+            .with("adjustmentsAbove", none == adjustmentsAbove ? null : decimal(adjustmentsAbove, asset.scale()))
+            .with("withdrawalsAbove", none == withdrawalsAbove ? null : decimal(withdrawalsAbove, asset.scale()));
+    }
+
+    private static Change approval(final ApprovalDecoder approval, final ReferenceData names)
+    {
+        final Asset asset = names.asset(approval.assetId());
+        final Change change = new Change("ApprovalChanged")
+            .with("approvalId", approval.approvalId())
+            .with("kind", approval.kind().name())
+            .with("status", approval.status().name())
+            .with("requestedBy", approval.requestedBy());
+
+        return switch (approval.kind())
+        {
+            case KEY -> change.with("apiKey", approval.reason());
+            case RULE -> rule(change, asset, approval.amount(), approval.withdrawalsAbove());
+            default -> change
+                .with("accountId", approval.accountId())
+                .with("asset", asset.code())
+                .with("amount", decimal(approval.amount(), asset.scale()))
+                .with("transferId", approval.transferId());
+        };
     }
 
     private static Change balance(final BalanceChangedDecoder event, final ReferenceData names)

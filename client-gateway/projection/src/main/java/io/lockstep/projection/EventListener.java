@@ -4,9 +4,12 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
@@ -87,6 +90,12 @@ public interface EventListener
     void onOrderFollowing(OrderFollowingDecoder event);
 
     void onCommandAttributed(CommandAttributedDecoder event);
+
+    void onClosureChanged(ClosureChangedDecoder event);
+
+    void onApprovalRuleChanged(ApprovalRuleChangedDecoder event);
+
+    void onApprovalChanged(ApprovalChangedDecoder event);
 
     void onOrderOptionsSet(OrderOptionsSetDecoder event);
 

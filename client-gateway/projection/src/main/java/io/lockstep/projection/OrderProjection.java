@@ -9,9 +9,12 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
@@ -430,6 +433,21 @@ public final class OrderProjection implements EventListener
 
     @Override
     public void onOrderHoldRaised(final OrderHoldRaisedDecoder event)
+    {
+    }
+
+    @Override
+    public void onClosureChanged(final ClosureChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onApprovalRuleChanged(final ApprovalRuleChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onApprovalChanged(final ApprovalChangedDecoder event)
     {
     }
 

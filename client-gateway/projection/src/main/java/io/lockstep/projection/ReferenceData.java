@@ -1,5 +1,6 @@
 package io.lockstep.projection;
 
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
@@ -16,24 +17,28 @@ import java.util.TreeMap;
 /** All assets and instruments. Immutable: each change returns a new instance, so any thread may read it. */
 public final class ReferenceData
 {
-    public static final ReferenceData EMPTY = new ReferenceData(Map.of(), Map.of(), Map.of(), Map.of());
+    public static final ReferenceData EMPTY =
+        new ReferenceData(Map.of(), Map.of(), Map.of(), Map.of(), ClosureReason.NONE);
 
     private final Map<Integer, Asset> assets;
     private final Map<Integer, Instrument> instruments;
     private final Map<String, Integer> instrumentIds;
     private final Map<Integer, OrderLimits> orderLimits;
+    private final ClosureReason closure;
     private final Map<String, Asset> assetsByCode = new HashMap<>();
 
     private ReferenceData(
         final Map<Integer, Asset> assets,
         final Map<Integer, Instrument> instruments,
         final Map<String, Integer> instrumentIds,
-        final Map<Integer, OrderLimits> orderLimits)
+        final Map<Integer, OrderLimits> orderLimits,
+        final ClosureReason closure)
     {
         this.assets = assets;
         this.instruments = instruments;
         this.instrumentIds = instrumentIds;
         this.orderLimits = orderLimits;
+        this.closure = closure;
         assets.values().forEach((asset) -> assetsByCode.put(asset.code(), asset));
     }
 
@@ -45,7 +50,7 @@ public final class ReferenceData
         assets.forEach((asset) -> assetsById.put(asset.assetId(), asset));
         final Map<Integer, Instrument> instrumentsById = new TreeMap<>();
         instruments.forEach((instrument) -> instrumentsById.put(instrument.instrumentId(), instrument));
-        return new ReferenceData(assetsById, instrumentsById, new HashMap<>(names), Map.of());
+        return new ReferenceData(assetsById, instrumentsById, new HashMap<>(names), Map.of(), ClosureReason.NONE);
     }
 
     /** Maps every symbol, full or compact, to its instrument. On a clash, the mapping depends on creation order. */
@@ -99,7 +104,7 @@ public final class ReferenceData
         final Map<Integer, OrderLimits> more = new TreeMap<>(orderLimits);
         more.put(instrumentId, limits);
         more.remove(instrumentId, OrderLimits.NONE);
-        return new ReferenceData(assets, instruments, instrumentIds, more);
+        return new ReferenceData(assets, instruments, instrumentIds, more, closure);
     }
 
     /** Returns the limits of an instrument, or for id 0 those over all instruments. Never null. */
@@ -114,11 +119,22 @@ public final class ReferenceData
         return Collections.unmodifiableMap(orderLimits);
     }
 
+    public ReferenceData with(final ClosureReason reason)
+    {
+        return new ReferenceData(assets, instruments, instrumentIds, orderLimits, reason);
+    }
+
+    /** NONE while the exchange is open. */
+    public ClosureReason closure()
+    {
+        return closure;
+    }
+
     public ReferenceData with(final Asset asset)
     {
         final Map<Integer, Asset> more = new TreeMap<>(assets);
         more.put(asset.assetId(), asset);
-        return new ReferenceData(more, instruments, instrumentIds, orderLimits);
+        return new ReferenceData(more, instruments, instrumentIds, orderLimits, closure);
     }
 
     /**
@@ -131,7 +147,7 @@ public final class ReferenceData
         if (instruments.containsKey(instrument.instrumentId()))
         {
             more.put(instrument.instrumentId(), instrument);
-            return new ReferenceData(assets, more, instrumentIds, orderLimits);
+            return new ReferenceData(assets, more, instrumentIds, orderLimits, closure);
         }
         final Map<String, Integer> names = new HashMap<>(instrumentIds);
         String name = instrument.compactSymbol();
@@ -146,7 +162,7 @@ public final class ReferenceData
         names.put(name, instrument.instrumentId());
         names.putIfAbsent(instrument.symbol(), instrument.instrumentId());
         more.put(instrument.instrumentId(), instrument.named(name));
-        return new ReferenceData(assets, more, names, orderLimits);
+        return new ReferenceData(assets, more, names, orderLimits, closure);
     }
 
     /** Returns null for an unknown asset. */

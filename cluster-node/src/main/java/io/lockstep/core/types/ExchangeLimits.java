@@ -52,6 +52,14 @@ public final class ExchangeLimits
     public static final long MAX_REQUEST_AGE_NS = TRANSFER_MEMORY_NS - MAX_REQUEST_TIME_AHEAD_NS;
     /** Highest id. JSON clients read numbers as doubles, which are exact below 2^53. */
     public static final long MAX_ID = (1L << 53) - 1;
+    /** Highest floor for order ids and trade ids. It leaves half of the ids. */
+    public static final long MAX_ID_FLOOR = 1L << 52;
+    /** Maximum number of open approvals. One more evicts the oldest that is not of a key. */
+    public static final int MAX_APPROVALS = 4_096;
+    /** Maximum number of staff keys that wait for approval. */
+    public static final int MAX_UNAPPROVED_KEYS = 1_024;
+    /** How long a request waits for its second person, and then a permit for its withdrawal: 24 hours. */
+    public static final long APPROVAL_TIMEOUT_NS = 24L * 60 * 60 * 1_000_000_000L;
     /** Highest fee or rebate, in parts per million of the received amount. */
     public static final int MAX_FEE_PPM = 500_000;
     /** Maximum decimals of an asset's minor unit, and of prices and quantities. */

@@ -56,7 +56,11 @@ public enum RejectCode
     INVALID_REFERENCE_DATA(81),
     UNKNOWN_API_KEY(86),
     API_KEY_CHANGED(87),
-    UNKNOWN_LISTEN_KEY(88);
+    UNKNOWN_LISTEN_KEY(88),
+    EXCHANGE_CLOSED(90),
+    APPROVAL_REQUIRED(91),
+    UNKNOWN_APPROVAL(92),
+    SAME_PERSON(93);
 
     private static final RejectCode[] BY_CODE = new RejectCode[96];
 
@@ -80,11 +84,12 @@ public enum RejectCode
         return code;
     }
 
-    /** Whether the code names one of the {@link OrderLimits}. */
-    public boolean isOfOrderLimits()
+    /** The feature level from which all nodes know the code; 0 for the codes up to level 5. */
+    public int featureLevel()
     {
-        return TOO_MANY_AMENDMENTS == this ||
+        final boolean isOfOrderLimits = TOO_MANY_AMENDMENTS == this ||
             (code >= TOO_MANY_ALGO_ORDERS.code && code <= TOO_MANY_ORDER_LISTS_ON_EXCHANGE.code);
+        return code > INVALID_REFERENCE_DATA.code ? 7 : isOfOrderLimits ? 6 : 0;
     }
 
     /** Returns the value for an SBE code, or null for an unknown code. */

@@ -3,6 +3,7 @@ package io.lockstep.service.snapshot;
 import io.aeron.Image;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.StateRestorer;
 import io.lockstep.core.book.OrderDraft;
@@ -12,6 +13,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Invariants;
@@ -31,9 +33,12 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
+import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
@@ -51,6 +56,7 @@ import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
+import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.verdict.Verdict;
@@ -155,6 +161,9 @@ public final class SnapshotLoader implements FragmentHandler
             case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(buffer, body);
             case ApiKeyRecordDecoder.TEMPLATE_ID -> onApiKey(buffer, body);
             case CountdownRecordDecoder.TEMPLATE_ID -> onCountdown(buffer, body);
+            case ControlRecordDecoder.TEMPLATE_ID -> onControl(buffer, body);
+            case ApprovalRuleRecordDecoder.TEMPLATE_ID -> onApprovalRule(buffer, body);
+            case ApprovalRecordDecoder.TEMPLATE_ID -> onApproval(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(buffer, body);
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onOrderExtras(buffer, body);
@@ -401,6 +410,31 @@ public final class SnapshotLoader implements FragmentHandler
             buffer, apiKeyRecord.limit() + ApiKeyRecordDecoder.sealedKeyHeaderLength(), apiKeyRecord.sealedKeyLength(),
             apiKey);
         restore.apiKey(apiKey);
+    }
+
+    private void onControl(final DirectBuffer buffer, final int body)
+    {
+        final ControlRecordDecoder record =
+            new ControlRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.control(ClosureReason.of(record.closureRaw()), record.lastApprovalId());
+    }
+
+    private void onApprovalRule(final DirectBuffer buffer, final int body)
+    {
+        final ApprovalRuleRecordDecoder record =
+            new ApprovalRuleRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.approvalRule(record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove());
+    }
+
+    private void onApproval(final DirectBuffer buffer, final int body)
+    {
+        final ApprovalRecordDecoder record =
+            new ApprovalRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final Approval approval = new Approval();
+        approval.personId = record.personId();
+        approval.keyPersonId = record.keyPersonId();
+        ApprovalCodec.get(record.approval(), approval);
+        restore.approval(approval);
     }
 
     private void onOrderLimits(final DirectBuffer buffer, final int body)

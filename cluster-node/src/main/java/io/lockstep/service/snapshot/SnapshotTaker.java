@@ -1,6 +1,7 @@
 package io.lockstep.service.snapshot;
 
 import io.aeron.logbuffer.BufferClaim;
+import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
@@ -10,6 +11,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
@@ -29,9 +31,12 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordEncoder;
+import io.lockstep.sbe.snapshot.ApprovalRecordEncoder;
+import io.lockstep.sbe.snapshot.ApprovalRuleRecordEncoder;
 import io.lockstep.sbe.snapshot.AssetRecordEncoder;
 import io.lockstep.sbe.snapshot.BalanceRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordEncoder;
+import io.lockstep.sbe.snapshot.ControlRecordEncoder;
 import io.lockstep.sbe.snapshot.CountdownRecordEncoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordEncoder;
 import io.lockstep.sbe.snapshot.FeeRecordEncoder;
@@ -50,6 +55,7 @@ import io.lockstep.sbe.snapshot.TransferRecordEncoder;
 import io.lockstep.sbe.snapshot.VarDataEncodingEncoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordEncoder;
 import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
+import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.verdict.Verdict;
@@ -419,6 +425,39 @@ public final class SnapshotTaker implements StateVisitor
         AsciiFields.put(buffer(), body() + ApiKeyRecordEncoder.issuedByEncodingOffset(), key.issuedBy);
         sealedHeader.wrap(buffer(), body() + ApiKeyRecordEncoder.BLOCK_LENGTH).length(key.sealedLength);
         SealedFields.put(buffer(), body() + sealedOffset, key.sealedLength, key);
+        claim.commit();
+    }
+
+    @Override
+    public void onControl(final ClosureReason closure, final long lastApprovalId)
+    {
+        claim(ControlRecordEncoder.BLOCK_LENGTH);
+        new ControlRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .lastApprovalId(lastApprovalId)
+            .closure(io.lockstep.sbe.common.ClosureReason.get((short)closure.code()));
+        claim.commit();
+    }
+
+    @Override
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        claim(ApprovalRuleRecordEncoder.BLOCK_LENGTH);
+        new ApprovalRuleRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .adjustmentsAbove(adjustmentsAbove)
+            .withdrawalsAbove(withdrawalsAbove)
+            .assetId(assetId);
+        claim.commit();
+    }
+
+    @Override
+    public void onApproval(final Approval approval)
+    {
+        claim(ApprovalRecordEncoder.BLOCK_LENGTH);
+        final ApprovalRecordEncoder record = new ApprovalRecordEncoder()
+            .wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .personId(approval.personId)
+            .keyPersonId(approval.keyPersonId);
+        ApprovalCodec.put(record.approval(), approval);
         claim.commit();
     }
 

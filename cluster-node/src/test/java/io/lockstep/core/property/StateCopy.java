@@ -1,5 +1,6 @@
 package io.lockstep.core.property;
 
+import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.StateRestorer;
@@ -10,6 +11,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderOptions;
@@ -173,6 +175,24 @@ public final class StateCopy implements StateVisitor
     public void onApiKey(final ApiKeyState key)
     {
         restore.apiKey(key);
+    }
+
+    @Override
+    public void onControl(final ClosureReason closure, final long lastApprovalId)
+    {
+        restore.control(closure, lastApprovalId);
+    }
+
+    @Override
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        restore.approvalRule(assetId, adjustmentsAbove, withdrawalsAbove);
+    }
+
+    @Override
+    public void onApproval(final Approval approval)
+    {
+        restore.approval(approval);
     }
 
     @Override

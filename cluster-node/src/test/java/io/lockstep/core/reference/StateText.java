@@ -1,5 +1,6 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
@@ -7,6 +8,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
@@ -158,6 +160,25 @@ final class StateText implements StateVisitor
     public void onApiKey(final ApiKeyState key)
     {
         add(new Line("API_KEY").with("digest", key.digestHigh).with("version", key.version));
+    }
+
+    @Override
+    public void onControl(final ClosureReason closure, final long lastApprovalId)
+    {
+        add(new Line("CONTROL").with("closure", closure).with("approval", lastApprovalId));
+    }
+
+    @Override
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        add(new Line("APPROVAL_RULE").with("asset", assetId).with("adjustments", adjustmentsAbove)
+            .with("withdrawals", withdrawalsAbove));
+    }
+
+    @Override
+    public void onApproval(final Approval approval)
+    {
+        add(new Line("APPROVAL").with("id", approval.approvalId).with("status", approval.status));
     }
 
     @Override

@@ -4,11 +4,12 @@ import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 
-/** Builds the rows of assets, instruments, accounts and fees. Single-threaded. */
+/** Builds the rows of assets, instruments, accounts, fees and skipped trade ids. Single-threaded. */
 final class ReferenceRowBuilder
 {
     private static final int INSTRUMENTS_OWN_GROUP = 0;
@@ -50,6 +51,18 @@ final class ReferenceRowBuilder
     void instrumentStatus(final InstrumentStatusChangedDecoder change)
     {
         instrument(change.instrumentId()).set("status", batch.word(change.instrumentStatus()));
+    }
+
+    void closure(final ClosureChangedDecoder closure)
+    {
+        if (closure.idFloor() > closure.lastTradeId() + 1)
+        {
+            batch.add(Table.TRADE_ID_GAPS)
+                .set("id", CqlSink.MAIN)
+                .set("next_trade_id", closure.idFloor())
+                .set("last_trade_id", closure.lastTradeId())
+                .set("event_seq", batch.eventSeq());
+        }
     }
 
     void account(final AccountCreatedDecoder account)

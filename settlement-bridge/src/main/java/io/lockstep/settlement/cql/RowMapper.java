@@ -11,9 +11,12 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
@@ -392,6 +395,12 @@ public final class RowMapper
             money(decoder);
         }
 
+        @Override
+        public void onClosureChanged(final ClosureChangedDecoder decoder)
+        {
+            reference.closure(decoder);
+        }
+
         // The remaining events store only their ledger legs, if they have any.
 
         @Override
@@ -411,6 +420,16 @@ public final class RowMapper
 
         @Override
         public void onOrderHoldRaised(final OrderHoldRaisedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onApprovalRuleChanged(final ApprovalRuleChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onApprovalChanged(final ApprovalChangedDecoder decoder)
         {
         }
 

@@ -23,6 +23,8 @@ public enum Table
     /** One mutable row per fee group and instrument. */
     FEES(1, 2, "fee_group_id:int instrument_id:int maker_fee_ppm:int taker_fee_ppm:int event_seq:bigint " +
         "updated_at:timestamp"),
+    /** One row per restore that skipped trade ids. */
+    TRADE_ID_GAPS(1, 2, "id:text next_trade_id:bigint last_trade_id:bigint event_seq:bigint"),
     /** One row per trade. */
     SETTLED_TRADES(1, 1, "trade_id:bigint output_sequence:bigint match_seq:bigint instrument_id:int " +
         "buy_order_id:bigint sell_order_id:bigint buyer_user_id:bigint seller_user_id:bigint taker_side:text " +
@@ -136,7 +138,7 @@ public enum Table
             case BALANCE_LEDGER, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS ->
                 RecordKind.MONEY;
             case CANDLES, ACCOUNT_STATISTICS -> RecordKind.STATISTICS;
-            case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, BALANCES, FILLED_BUCKETS, HISTORY_PROGRESS,
+            case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, TRADE_ID_GAPS, BALANCES, FILLED_BUCKETS, HISTORY_PROGRESS,
                 SETTLEMENT_PROGRESS -> RecordKind.STATE;
         };
     }
@@ -147,7 +149,8 @@ public enum Table
         return switch (this)
         {
             case SETTLED_TRADES, BALANCES -> TableGroup.TRADES;
-            case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, HISTORY_PROGRESS, SETTLEMENT_PROGRESS -> TableGroup.REFERENCE;
+            case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, TRADE_ID_GAPS, HISTORY_PROGRESS, SETTLEMENT_PROGRESS ->
+                TableGroup.REFERENCE;
             case BALANCE_LEDGER -> TableGroup.LEDGER;
             case ORDERS, ORDER_HISTORY, USER_TRADES, ORDER_LISTS, TRAILING_STOPS, MARKET_TRADES, MONEY_MOVEMENTS,
                 WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, FILLED_BUCKETS -> TableGroup.HISTORY;

@@ -4,9 +4,11 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.Table;
 
 import java.util.HashMap;
@@ -75,6 +77,7 @@ final class ExpectedReference
                 .set("status", event.accountChanged().accountStatus())
                 .set("fee_group_id", event.accountChanged().feeGroupId());
             case FeesChangedDecoder.TEMPLATE_ID -> fees(event.fees());
+            case ClosureChangedDecoder.TEMPLATE_ID -> closure(event.closure());
             default ->
             {
                 // Not reference data.
@@ -100,5 +103,15 @@ final class ExpectedReference
         final ExpectedRow row = 0 == fees.feeGroupId() ? tables.updated(Table.INSTRUMENTS, instrumentId) :
             tables.updated(Table.FEES, fees.feeGroupId(), instrumentId);
         row.set("maker_fee_ppm", fees.makerFeePpm()).set("taker_fee_ppm", fees.takerFeePpm());
+    }
+
+    private void closure(final ClosureChangedDecoder closure)
+    {
+        if (closure.idFloor() - closure.lastTradeId() > 1)
+        {
+            tables.row(Table.TRADE_ID_GAPS, CqlSink.MAIN, closure.idFloor())
+                .set("event_seq", tables.eventSeq())
+                .set("last_trade_id", closure.lastTradeId());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.replay;
 
+import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
@@ -7,6 +8,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
@@ -238,6 +240,21 @@ final class FinalStateCollector implements StateVisitor
 
     @Override
     public void onApiKey(final ApiKeyState key)
+    {
+    }
+
+    @Override
+    public void onControl(final ClosureReason closure, final long lastApprovalId)
+    {
+    }
+
+    @Override
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+    }
+
+    @Override
+    public void onApproval(final Approval approval)
     {
     }
 

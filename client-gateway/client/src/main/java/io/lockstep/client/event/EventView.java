@@ -5,9 +5,12 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
@@ -71,6 +74,9 @@ public final class EventView
     private final ApiKeyChangedDecoder apiKeyChanged = new ApiKeyChangedDecoder();
     private final ApiKeyRevokedDecoder apiKeyRevoked = new ApiKeyRevokedDecoder();
     private final ListenKeyChangedDecoder listenKeyChanged = new ListenKeyChangedDecoder();
+    private final ClosureChangedDecoder closure = new ClosureChangedDecoder();
+    private final ApprovalRuleChangedDecoder approvalRule = new ApprovalRuleChangedDecoder();
+    private final ApprovalChangedDecoder approval = new ApprovalChangedDecoder();
     private final OrderOptionsSetDecoder options = new OrderOptionsSetDecoder();
     private final OrderPeggedDecoder pegged = new OrderPeggedDecoder();
     private final SelfTradePreventedDecoder prevented = new SelfTradePreventedDecoder();
@@ -112,6 +118,8 @@ public final class EventView
                 OrderRatesChangedDecoder.TEMPLATE_ID, OrderRenamedDecoder.TEMPLATE_ID,
                 CommandAttributedDecoder.TEMPLATE_ID,
                 ApiKeyChangedDecoder.TEMPLATE_ID, ApiKeyRevokedDecoder.TEMPLATE_ID, ListenKeyChangedDecoder.TEMPLATE_ID,
+                ClosureChangedDecoder.TEMPLATE_ID, ApprovalRuleChangedDecoder.TEMPLATE_ID,
+                ApprovalChangedDecoder.TEMPLATE_ID,
                 OrderOptionsSetDecoder.TEMPLATE_ID, OrderPeggedDecoder.TEMPLATE_ID,
                 SelfTradePreventedDecoder.TEMPLATE_ID, CancelRequestedDecoder.TEMPLATE_ID,
                 OrderLimitsChangedDecoder.TEMPLATE_ID -> true;
@@ -284,6 +292,24 @@ public final class EventView
     public OrderPeggedDecoder pegged()
     {
         return pegged.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    /** Decodes a ClosureChanged event. */
+    public ClosureChangedDecoder closure()
+    {
+        return closure.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    /** Decodes an ApprovalRuleChanged event. */
+    public ApprovalRuleChangedDecoder approvalRule()
+    {
+        return approvalRule.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    /** Decodes an ApprovalChanged event. */
+    public ApprovalChangedDecoder approval()
+    {
+        return approval.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
     public SelfTradePreventedDecoder prevented()

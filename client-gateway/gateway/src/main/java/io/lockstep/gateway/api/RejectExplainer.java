@@ -30,6 +30,7 @@ import io.lockstep.sbe.common.Side;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -41,6 +42,12 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 final class RejectExplainer
 {
     private static final String BAD_PRICES = "The relationship of the prices for the orders is not correct.";
+    /** The details that do not depend on the command. */
+    private static final Map<RejectCode, String> DETAILS = Map.of(
+        RejectCode.EXCHANGE_CLOSED, "the exchange is closed; orders can be cancelled",
+        RejectCode.APPROVAL_REQUIRED, "it is above the asset's approval rule, and waits in admin/approvals",
+        RejectCode.UNKNOWN_APPROVAL, "approvalId: is unknown, decided or expired",
+        RejectCode.SAME_PERSON, "this key made the request, issued the key that did, or waits for approval itself");
 
     private RejectExplainer()
     {
@@ -63,6 +70,10 @@ final class RejectExplainer
         if (null != ofOption)
         {
             return ofOption;
+        }
+        if (DETAILS.containsKey(reject))
+        {
+            return RejectCodeMapper.errorOf(reject, request, DETAILS.get(reject));
         }
         if (command instanceof NewOrderList list)
         {

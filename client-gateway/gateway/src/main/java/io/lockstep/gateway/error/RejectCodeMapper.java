@@ -95,6 +95,10 @@ public final class RejectCodeMapper
         row(RejectCode.UNKNOWN_API_KEY, 400, -1130, "Data sent for parameter 'apiKey' is not valid.");
         row(RejectCode.API_KEY_CHANGED, 409, -1130, "Data sent for parameter 'apiKey' is not valid.");
         row(RejectCode.UNKNOWN_LISTEN_KEY, 400, -1125, "This listenKey does not exist.");
+        row(RejectCode.EXCHANGE_CLOSED, 400, -1013, "Market is closed.");
+        row(RejectCode.APPROVAL_REQUIRED, 409, -2010, "A second person must approve this request.");
+        row(RejectCode.UNKNOWN_APPROVAL, 400, -1130, "Data sent for parameter 'approvalId' is not valid.");
+        row(RejectCode.SAME_PERSON, 403, -2010, "Another person must approve this request.");
         row(RejectCode.ALREADY_EXISTS, 409, -1130, "Data sent for a parameter is not valid.");
         row(RejectCode.INVALID_REFERENCE_DATA, 400, -1130, "Data sent for a parameter is not valid.");
     }

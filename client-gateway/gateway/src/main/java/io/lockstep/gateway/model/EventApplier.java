@@ -11,9 +11,12 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CancelRequestedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
@@ -146,6 +149,25 @@ final class EventApplier implements EventListener
                 event.feeGroupId(), isEverywhere ? ModelState.EVERYWHERE : event.instrumentId(), event.makerFeePpm(),
                 event.takerFeePpm());
         }
+    }
+
+    @Override
+    public void onClosureChanged(final ClosureChangedDecoder event)
+    {
+        state.referenceData = state.referenceData.with(event.reason());
+    }
+
+    @Override
+    public void onApprovalRuleChanged(final ApprovalRuleChangedDecoder event)
+    {
+        state.approvals.put(
+            new ApprovalRegistry.Rule(event.assetId(), event.adjustmentsAbove(), event.withdrawalsAbove()));
+    }
+
+    @Override
+    public void onApprovalChanged(final ApprovalChangedDecoder event)
+    {
+        state.approvals.put(event.approval());
     }
 
     @Override

@@ -23,6 +23,7 @@ final class ModelState
 
     final OrderStore orders;
     final OrderRateTracker orderRates = new OrderRateTracker();
+    final ApprovalRegistry approvals = new ApprovalRegistry();
     final FundingHistory.Pools moneyPools = new FundingHistory.Pools();
     final SealedKeys apiKeys = new SealedKeys();
     /** In creation order. Accounts are never removed. */
@@ -149,6 +150,7 @@ final class ModelState
         revenueAccountId = image.value(revenueAccountId);
         missing = HistoryGap.image(image, missing);
         referenceData = ReferenceDataCodec.image(image, referenceData);
+        approvals.image(image);
         orderRates.image(image);
         final List<Map.Entry<FeeKey, FeeRates>> known = new ArrayList<>(fees.entrySet());
         image.each(known, Map.entry(new FeeKey(0, 0), new FeeRates(0, 0)), (fee) -> Map.entry(

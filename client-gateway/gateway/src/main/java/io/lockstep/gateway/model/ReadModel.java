@@ -134,6 +134,12 @@ public final class ReadModel
         state.apiKeys.listener = listener;
     }
 
+    /** A live view; read it before the next event is applied. */
+    public ApprovalRegistry approvals()
+    {
+        return state.approvals;
+    }
+
     /** Returns null for an unknown account. */
     public AccountView account(final long accountId)
     {

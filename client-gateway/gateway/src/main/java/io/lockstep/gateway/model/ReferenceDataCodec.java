@@ -4,6 +4,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
 
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 final class ReferenceDataCodec
 {
     private static final int SINCE_ORDER_LIMITS = 7;
+    private static final int SINCE_CLOSURE = 8;
     private static final Asset NO_ASSET = new Asset(0, "", 0);
     private static final Instrument NO_INSTRUMENT = new Instrument(
         0, "", NO_ASSET, NO_ASSET, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, InstrumentStatus.NULL_VAL, "");
@@ -42,6 +44,8 @@ final class ReferenceDataCodec
             image.each(limits, Map.entry(0, OrderLimits.NONE), (entry) ->
                 Map.entry(image.value((int)entry.getKey()), image(image, entry.getValue())));
         }
+        final ClosureReason closure =
+            image.isSince(SINCE_CLOSURE) ? ClosureReason.get(image.code(known.closure().value())) : ClosureReason.NONE;
         if (!image.isReading())
         {
             return known;
@@ -53,7 +57,7 @@ final class ReferenceDataCodec
         {
             data = data.with(entry.getKey(), entry.getValue());
         }
-        return data;
+        return data.with(closure);
     }
 
     private static OrderLimits image(final ModelSerializer image, final OrderLimits known)

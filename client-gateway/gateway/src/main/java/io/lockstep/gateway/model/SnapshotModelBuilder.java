@@ -15,8 +15,11 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
+import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
@@ -97,6 +100,12 @@ public final class SnapshotModelBuilder
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onExtras(orderExtras.wrap(buffer, body, length, version));
             case OrderRecordDecoder.TEMPLATE_ID -> onOrder(order.wrap(buffer, body, length, version));
             case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(orderList.wrap(buffer, body, length, version));
+            case ControlRecordDecoder.TEMPLATE_ID -> state.referenceData =
+                state.referenceData.with(new ControlRecordDecoder().wrap(buffer, body, length, version).closure());
+            case ApprovalRuleRecordDecoder.TEMPLATE_ID ->
+                onApprovalRule(new ApprovalRuleRecordDecoder().wrap(buffer, body, length, version));
+            case ApprovalRecordDecoder.TEMPLATE_ID ->
+                state.approvals.put(new ApprovalRecordDecoder().wrap(buffer, body, length, version).approval());
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(orderRates.wrap(buffer, body, length, version));
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(limits.wrap(buffer, body, length, version));
             case ApiKeyRecordDecoder.TEMPLATE_ID -> state.apiKeys.restore(apiKey.wrap(buffer, body, length, version));
@@ -215,6 +224,12 @@ public final class SnapshotModelBuilder
         state.accountOf(record.accountId()).restore(
             new BalanceView(record.assetId(), record.available(), record.held(), record.version()),
             missing.timeNs());
+    }
+
+    private void onApprovalRule(final ApprovalRuleRecordDecoder record)
+    {
+        state.approvals.put(
+            new ApprovalRegistry.Rule(record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove()));
     }
 
     private void onOrderLimits(final OrderLimitsRecordDecoder record)

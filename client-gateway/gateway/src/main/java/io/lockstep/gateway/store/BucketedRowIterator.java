@@ -21,6 +21,7 @@ final class BucketedRowIterator implements Iterator<Row>
     private final long firstId;
     private final long lastId;
     private final boolean isAscending;
+    private TradeIdGaps gaps = TradeIdGaps.NONE;
     private long era;
     private Iterator<Row> buckets = Collections.emptyIterator();
     private Iterator<Row> rows = Collections.emptyIterator();
@@ -53,6 +54,13 @@ final class BucketedRowIterator implements Iterator<Row>
         this.era = eraOf(isAscending ? this.firstId : lastId);
     }
 
+    /** Skips the eras that lie in a gap. Each would cost a query, and a gap spans thousands. */
+    BucketedRowIterator skipping(final TradeIdGaps skipped)
+    {
+        gaps = skipped;
+        return this;
+    }
+
     private static long eraOf(final long id)
     {
         return id / IDS_PER_BUCKET / BUCKETS_PER_ERA;
@@ -79,7 +87,9 @@ final class BucketedRowIterator implements Iterator<Row>
                 "bucket FROM KS.filled_buckets WHERE of_table = ? AND owner_id = ? AND era = ? AND bucket >= ? AND " +
                 "bucket <= ? ORDER BY bucket" + order(),
                 table.name, owner.longValue(), era, firstId / IDS_PER_BUCKET, lastId / IDS_PER_BUCKET);
-            era += isAscending ? 1 : -1;
+            final long eraBegin = era * BUCKETS_PER_ERA * IDS_PER_BUCKET;
+            era = isAscending ? eraOf(gaps.ceiling(eraBegin + BUCKETS_PER_ERA * IDS_PER_BUCKET)) :
+                0 == era ? -1 : eraOf(gaps.floor(eraBegin - 1));
         }
         return buckets.hasNext();
     }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -167,6 +168,13 @@ final class StoreSession implements AutoCloseable
         {
             throw failure(ex);
         }
+    }
+
+    boolean hasTable(final String table)
+    {
+        return null != select(
+            "table_name FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
+            keyspace.toLowerCase(Locale.ROOT), table).one();
     }
 
     /** Runs a query that ends in {@code IN ?} for any number of partition keys, in batches. */

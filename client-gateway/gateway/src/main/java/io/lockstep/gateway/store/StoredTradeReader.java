@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Reads one market's public trades from the store. Trade ids are gapless across all markets and increase with time.
- * Single use.
- */
+/** Reads one market's public trades from the store. Single use. */
 final class StoredTradeReader
 {
     private static final BucketedRowIterator.Table TABLE = new BucketedRowIterator.Table(
@@ -28,6 +25,7 @@ final class StoredTradeReader
     private final QueryTimeout timeout;
     private final HistoryCoverage coverage;
     private final HistoryQuery query;
+    private final TradeIdGaps gaps;
     private final long firstId;
     private final long lastId;
     /** Trades before this id predate the table's coverage, and may be missing. */
@@ -45,6 +43,7 @@ final class StoredTradeReader
         this.coverage = coverage;
         this.query = query;
         final TradeTimeIndex times = new TradeTimeIndex(store, lastTradeId);
+        gaps = times.gaps();
         firstId = Math.max(query.fromId(), times.firstAt(TimeUnit.NANOSECONDS.toMillis(query.startNs())));
         lastId = Math.min(lastTradeId, times.lastAt(query.endNs()));
         firstCoveredId = coverage.isWhole() ? 0 : times.firstAt(coverage.since().toEpochMilli() + 1);
@@ -77,7 +76,8 @@ final class StoredTradeReader
 
     private Iterator<Row> rows(final long first, final long last)
     {
-        return new BucketedRowIterator(store, TABLE, query.instrumentId(), first, last, query.isOldestFirst());
+        return new BucketedRowIterator(store, TABLE, query.instrumentId(), first, last, query.isOldestFirst())
+            .skipping(gaps);
     }
 
     /** Returns the trades in the query's direction. */

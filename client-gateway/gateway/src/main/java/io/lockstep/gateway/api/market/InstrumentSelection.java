@@ -78,7 +78,7 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
         for (final Instrument each : wanted)
         {
             final Instrument instrument = referenceData.instrument(each.instrumentId());
-            if (null == status || status == SymbolStatus.of(instrument))
+            if (null == status || status == SymbolStatus.of(instrument, referenceData))
             {
                 selected.add(instrument);
             }
@@ -86,7 +86,7 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
             {
                 throw ApiErrors.badRequest(
                     -1220, "The symbol's status does not match the requested symbolStatus.",
-                    "symbolStatus: is " + SymbolStatus.of(instrument) + ", not " + status);
+                    "symbolStatus: is " + SymbolStatus.of(instrument, referenceData) + ", not " + status);
             }
         }
         return selected;

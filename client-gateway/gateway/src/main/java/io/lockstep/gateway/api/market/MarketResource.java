@@ -136,7 +136,7 @@ public final class MarketResource
         final int quoteScale = instrument.quote().scale();
         json.beginObject()
             .field("symbol", instrument.compactSymbol())
-            .field("status", SymbolStatus.of(instrument).name())
+            .field("status", SymbolStatus.of(instrument, data).name())
             .field("baseAsset", instrument.base().code())
             .field("baseAssetPrecision", baseScale)
             .field("quoteAsset", instrument.quote().code())

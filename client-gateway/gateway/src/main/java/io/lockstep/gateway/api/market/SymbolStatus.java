@@ -3,6 +3,8 @@ package io.lockstep.gateway.api.market;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.ClosureReason;
 
 /** An instrument's trading status under Binance's names. */
 enum SymbolStatus
@@ -16,11 +18,11 @@ enum SymbolStatus
     /** Orders can only be cancelled or reduced. */
     CANCEL_ONLY;
 
-    static SymbolStatus of(final Instrument instrument)
+    static SymbolStatus of(final Instrument instrument, final ReferenceData data)
     {
         return switch (instrument.status())
         {
-            case TRADING, POST_ONLY -> TRADING;
+            case TRADING, POST_ONLY -> ClosureReason.NONE == data.closure() ? TRADING : CANCEL_ONLY;
             case CANCEL_ONLY -> CANCEL_ONLY;
             case DELISTED -> BREAK;
             default -> HALT;

@@ -1,0 +1,88 @@
+package io.lockstep.core;
+
+import io.lockstep.core.command.Requester;
+import io.lockstep.core.types.ApprovalKind;
+import io.lockstep.core.types.ApprovalStatus;
+import io.lockstep.core.types.Name;
+import io.lockstep.core.types.RequestId;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/** A command that needs a second person. Mutable and pooled; only the core may change it. */
+public final class Approval
+{
+    public final RequestId transferId = new RequestId();
+    /** An adjustment's note. */
+    public final RequestId note = new RequestId();
+    public final Name requestedBy = new Name();
+    /** The requester's reason. For a key, its name. */
+    public final long[] reason = new long[Requester.REASON_WORDS];
+    public long approvalId;
+    public ApprovalKind kind;
+    public ApprovalStatus status;
+    /** NULL_VALUE for a rule and a key. */
+    public long accountId;
+    /** 0 for a key. */
+    public int assetId;
+    /** For a rule, the threshold of adjustments. */
+    public long amount;
+    /** For a rule, the threshold of withdrawals. */
+    public long withdrawalsAbove;
+    public long requestTimeNs;
+    /** NULL_VALUE for a key. */
+    public long expireTimeNs;
+    /** The person who asked. For a key that was not approved yet, that is its issuer. */
+    public long personId;
+    /** The requester as a person of its own. For the approval of a key, that key. */
+    public long keyPersonId;
+
+    Approval clear(final ApprovalKind newKind, final Requester requester)
+    {
+        requestedBy.set(requester.name);
+        System.arraycopy(requester.reason, 0, reason, 0, reason.length);
+        kind = newKind;
+        status = ApprovalStatus.WAITING;
+        transferId.clear();
+        note.clear();
+        accountId = NULL_VALUE;
+        assetId = 0;
+        amount = NULL_VALUE;
+        withdrawalsAbove = NULL_VALUE;
+        expireTimeNs = NULL_VALUE;
+        keyPersonId = requester.personId;
+        return this;
+    }
+
+    Approval set(final Approval other)
+    {
+        transferId.set(other.transferId);
+        note.set(other.note);
+        requestedBy.set(other.requestedBy);
+        System.arraycopy(other.reason, 0, reason, 0, reason.length);
+        approvalId = other.approvalId;
+        kind = other.kind;
+        status = other.status;
+        accountId = other.accountId;
+        assetId = other.assetId;
+        amount = other.amount;
+        withdrawalsAbove = other.withdrawalsAbove;
+        requestTimeNs = other.requestTimeNs;
+        expireTimeNs = other.expireTimeNs;
+        personId = other.personId;
+        keyPersonId = other.keyPersonId;
+        return this;
+    }
+
+    /** Whether both ask for the same change, regardless of the person and the time. */
+    boolean isSameRequest(final Approval other)
+    {
+        return kind == other.kind && accountId == other.accountId && assetId == other.assetId &&
+            amount == other.amount && withdrawalsAbove == other.withdrawalsAbove &&
+            transferId.isSame(other.transferId) && note.isSame(other.note);
+    }
+
+    boolean hasExpired(final long nowNs)
+    {
+        return NULL_VALUE != expireTimeNs && expireTimeNs <= nowNs;
+    }
+}

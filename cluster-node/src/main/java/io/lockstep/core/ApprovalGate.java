@@ -1,0 +1,174 @@
+package io.lockstep.core;
+
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.Requester;
+import io.lockstep.core.types.ApprovalKind;
+import io.lockstep.core.types.ApprovalStatus;
+import io.lockstep.core.types.BalanceReason;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.Name;
+import io.lockstep.core.types.RejectCode;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/** Stops the commands that need a second person, and records them as approvals. */
+final class ApprovalGate
+{
+    private static final long NS_PER_MS = 1_000_000;
+
+    private final ExchangeState state;
+    private final Approvals approvals;
+    private final Requester requester;
+    private final ExchangeEvents events;
+    private final Approval request = new Approval();
+
+    ApprovalGate(final ExchangeState state, final Requester requester, final ExchangeEvents events)
+    {
+        this.state = state;
+        this.approvals = state.approvals;
+        this.requester = requester;
+        this.events = events;
+    }
+
+    /**
+     * Decides on a money command that has passed all other checks.
+     *
+     * @return NONE if the caller must apply it, otherwise APPROVAL_REQUIRED.
+     */
+    RejectCode admit(final MoneyCommand command, final BalanceReason reason)
+    {
+        final ApprovalKind kind = BalanceReason.ADJUSTMENT == reason ? ApprovalKind.ADJUSTMENT :
+            BalanceReason.WITHDRAWAL == reason ? ApprovalKind.WITHDRAWAL :
+            BalanceReason.WITHDRAWAL_HOLD == reason ? ApprovalKind.WITHDRAWAL_HOLD : null;
+        final long threshold = null == kind ? NULL_VALUE : ApprovalKind.ADJUSTMENT == kind ?
+            approvals.adjustmentsAbove(command.assetId) : approvals.withdrawalsAbove(command.assetId);
+        if (NULL_VALUE == threshold || Math.abs(command.amount) <= threshold)
+        {
+            return RejectCode.NONE;
+        }
+        request.clear(kind, requester).transferId.set(command.transferId);
+        request.accountId = command.accountId;
+        request.assetId = command.assetId;
+        request.amount = command.amount;
+        if (ApprovalKind.ADJUSTMENT == kind)
+        {
+            request.note.set(command.note);
+        }
+        return admitRequest();
+    }
+
+    /** Records a rule that needs approval, and returns APPROVAL_REQUIRED. */
+    RejectCode requestRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        request.clear(ApprovalKind.RULE, requester).assetId = assetId;
+        request.amount = adjustmentsAbove;
+        request.withdrawalsAbove = withdrawalsAbove;
+        return admitRequest();
+    }
+
+    private RejectCode admitRequest()
+    {
+        expire();
+        final Approval known = approvals.like(request);
+        if (null == known)
+        {
+            request.expireTimeNs = state.nowNs + ExchangeLimits.APPROVAL_TIMEOUT_NS;
+            add(person());
+        }
+        else if (ApprovalStatus.PERMITTED == known.status)
+        {
+            end(known, ApprovalStatus.APPLIED);
+            return RejectCode.NONE;
+        }
+        return RejectCode.APPROVAL_REQUIRED;
+    }
+
+    /** Checks that the requester may create or rotate a staff key. */
+    RejectCode checkIssue(final Name key)
+    {
+        if (!needsApproval(key))
+        {
+            return RejectCode.NONE;
+        }
+        return null != approvals.ofKey(requester.personId) ? RejectCode.SAME_PERSON :
+            approvals.keyCount() < ExchangeLimits.MAX_UNAPPROVED_KEYS ? RejectCode.NONE : RejectCode.BUSY;
+    }
+
+    /** A key that rotates itself stays the person that it was. */
+    private boolean needsApproval(final Name key)
+    {
+        return approvals.hasRules() && Requester.personId(key, true) != requester.personId;
+    }
+
+    /**
+     * Records that a person has created or rotated a staff key, and so knows its secret. Otherwise one administrator
+     * could issue a second key and approve with it.
+     *
+     * @param issuer the API key that issued it in a lost history; null for the requester.
+     */
+    void onKeyIssued(final Name key, final Name issuer)
+    {
+        if (needsApproval(key))
+        {
+            onKeyRevoked(key);
+            request.clear(ApprovalKind.KEY, requester).keyPersonId = Requester.personId(key, true);
+            for (int i = 0; i < Requester.REASON_WORDS; i++)
+            {
+                request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
+            }
+            add(null == issuer ? requester.personId : Requester.personId(issuer, true));
+        }
+    }
+
+    void onKeyRevoked(final Name key)
+    {
+        final Approval waiting = approvals.ofKey(Requester.personId(key, true));
+        if (null != waiting)
+        {
+            end(waiting, ApprovalStatus.DECLINED);
+        }
+    }
+
+    /** The requester. A key that is not approved yet counts as the person who issued it. */
+    private long person()
+    {
+        final Approval key = approvals.ofKey(requester.personId);
+        return null == key ? requester.personId : key.personId;
+    }
+
+    private void add(final long personId)
+    {
+        for (int i = 0; ExchangeLimits.MAX_APPROVALS == approvals.size(); i++)
+        {
+            if (ApprovalKind.KEY != approvals.at(i).kind)
+            {
+                end(approvals.at(i), ApprovalStatus.EXPIRED);
+            }
+        }
+        // The id follows the clock, so that an id from before a restore cannot name another request.
+        approvals.lastApprovalId = Math.max(approvals.lastApprovalId + 1, state.nowNs / NS_PER_MS);
+        request.approvalId = approvals.lastApprovalId;
+        request.requestTimeNs = state.nowNs;
+        request.personId = personId;
+        events.onApprovalChanged(approvals.add(request));
+    }
+
+    /** Removes the approvals that have timed out. Only commands that use approvals pay for this. */
+    void expire()
+    {
+        for (int i = approvals.size() - 1; i >= 0; i--)
+        {
+            if (approvals.at(i).hasExpired(state.nowNs))
+            {
+                end(approvals.at(i), ApprovalStatus.EXPIRED);
+            }
+        }
+    }
+
+    void end(final Approval approval, final ApprovalStatus status)
+    {
+        approval.status = status;
+        events.onApprovalChanged(approval);
+        approvals.remove(approval);
+    }
+}

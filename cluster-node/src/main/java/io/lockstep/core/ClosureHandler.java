@@ -1,0 +1,74 @@
+package io.lockstep.core;
+
+import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.ClosureReason;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/** Closes and opens the exchange. While it is closed, nothing trades and no money leaves an account. */
+final class ClosureHandler
+{
+    private static final RequestId NO_REQUEST_ID = new RequestId();
+
+    private final ExchangeState state;
+    private final MatchingEngine engine;
+    private final ExchangeEvents events;
+    private final CommandOutcome outcome;
+
+    ClosureHandler(
+        final ExchangeState state,
+        final MatchingEngine engine,
+        final ExchangeEvents events,
+        final CommandOutcome outcome)
+    {
+        this.state = state;
+        this.engine = engine;
+        this.events = events;
+        this.outcome = outcome;
+    }
+
+    CommandOutcome close(final ClosureReason reason, final long idFloor)
+    {
+        final RejectCode code = null == reason || ClosureReason.NONE == reason ? RejectCode.INVALID_ENUM_VALUE :
+            idFloor < 0 || idFloor > ExchangeLimits.MAX_ID_FLOOR ? RejectCode.INVALID_REFERENCE_DATA : RejectCode.NONE;
+        if (RejectCode.NONE != code)
+        {
+            events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, 0, 0, NO_REQUEST_ID);
+            return outcome.reject(code);
+        }
+        // A restore always takes effect: the backup may come from a site that was superseded afterwards.
+        final boolean isNewReason = ClosureReason.RESTORE == reason ?
+            reason != state.closure : reason.code() > state.closure.code();
+        if (!isNewReason && idFloor <= Math.min(state.nextOrderId, state.nextTradeId))
+        {
+            return outcome.duplicate();
+        }
+        state.closure = isNewReason ? reason : state.closure;
+        events.onClosureChanged(state.closure, idFloor, state.nextTradeId - 1);
+        state.nextOrderId = Math.max(state.nextOrderId, idFloor);
+        state.nextTradeId = Math.max(state.nextTradeId, idFloor);
+        return outcome;
+    }
+
+    CommandOutcome open()
+    {
+        if (!state.isClosed())
+        {
+            return outcome.duplicate();
+        }
+        state.closure = ClosureReason.NONE;
+        events.onClosureChanged(ClosureReason.NONE, 0, state.nextTradeId - 1);
+        for (int instrumentId = 1; instrumentId < state.referenceData.instrumentIdLimit(); instrumentId++)
+        {
+            final Instrument instrument = state.referenceData.instrument(instrumentId);
+            if (null != instrument)
+            {
+                engine.triggerReached(instrument);
+            }
+        }
+        return outcome;
+    }
+}
